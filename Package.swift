@@ -194,8 +194,9 @@ let package = Package(
         tests(
             "ContractSuiteTests",
             [
-                "CivilTime", "ContractReport", "ContractSuite", "MockCore", "MockServer", "OpenAPIContract",
-                "Scheduler0API", "Scheduler0Client", "SocketTesting", "WireJSON", logging,
+                "CivilTime", "ContractReport", "ContractSuite", "HTTPSyntax", "MockCore", "MockServer",
+                "OpenAPIContract",
+                "Scheduler0API", "Scheduler0Client", "Sockets", "SocketTesting", "WireJSON", logging,
             ]),
         tests(
             "SampleTests",

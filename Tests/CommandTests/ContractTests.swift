@@ -36,6 +36,14 @@ struct ContractTests {
             ["--base-url", closedURL, "--only", "nonsense"] + login,
             #"contract: unknown scenario "nonsense"; --list names them all"#
         ),
+        (
+            ["--base-url", closedURL, "--webhook-url", closedURL] + login,
+            "--webhook-url needs --webhook-listen HOST:PORT"
+        ),
+        (
+            ["--base-url", closedURL, "--webhook-listen", "127.0.0.1:0", "--webhook-url", "here"] + login,
+            "--webhook-url: 'here' is not an http or https URL such as http://127.0.0.1:7070"
+        ),
         (["--har", "/nonsense"], "--har: /nonsense cannot be read: there is no such file"),
         (
             ["--base-url", closedURL, "--openapi", "/nonsense"] + login,
@@ -82,13 +90,14 @@ struct ContractTests {
             ["contract", "--base-url", url, "--only", "projects"] + reports + Self.login
         ).result()
         #expect(result.exitCode == 0 && result.error.isEmpty, "\(result.error)")
-        #expect(result.output.hasSuffix("GREEN: the contract is kept\n"))
+        let unchecked = "; not checked: whether jobs run (the scenario runs was not selected)\n"
+        #expect(result.output.hasSuffix("GREEN: the contract is kept" + unchecked))
         for format in formats { #expect(FileManager.default.fileExists(atPath: "\(folder)/report.\(format)")) }
         let uncovered = try await Program(
             ["contract", "--base-url", url, "--only", "projects", "--min-coverage", "50"] + Self.login
         ).result()
         #expect(uncovered.exitCode == 1)
-        #expect(uncovered.output.hasSuffix(" % is below 50 %\n"))
+        #expect(uncovered.output.hasSuffix(" % is below 50 %" + unchecked))
         server.signal(SIGTERM)
         _ = try await server.result()
     }

@@ -17,6 +17,8 @@ struct GuestTests {
             account: 123)
         let made = try await client.createCredential(CredentialCreate(createdBy: "me", scopes: scopes))
         target.operatorLogin = nil
+        var options = options
+        options.mayHarm = false
         target.key = (made.apiKey, made.secret ?? "")
         let report = try await Suite(target, options).run()
         try await server.stop()
@@ -28,6 +30,7 @@ struct GuestTests {
         let report = try await report(scopes)
         #expect(!report.hasFailed, "\(report.findings.map { "\($0.checkName ?? ""): \($0.expectation as Any)" })")
         #expect(report.counts.passed > 100)
+        #expect(!report.notes.contains { $0.hasPrefix(Suite.leftoverPrefix) })
         for scope in [Scope.read, .write, .execute] {
             let note = "skipped everything that needs a key with scope \(scope)"
             #expect(report.notes.contains(note) == !scopes.contains(scope), "\(note)")
@@ -45,13 +48,12 @@ struct GuestTests {
         options.only = ["batches"]
         let checks = try await report([.read, .write, .execute], options).checks.filter { $0.scenario == "batches" }
         let skipped = checks.filter { if case .skipped = $0.outcome { true } else { false } }
-        #expect(skipped.map(\.name) == ["another account's task is not to be seen"])
+        #expect(skipped.map(\.name) == ["another account's task cannot be read"])
     }
 
     @Test func theLogOfAnAccountInUseIsNotCleanedUp() async throws {
         var options = SuiteOptions()
         options.only = ["executions"]
-        options.mayHarm = false
         let report = try await report([.read, .write, .execute], options)
         #expect(report.coverage.rows.first { $0.operationID == "cleanupOldExecutionLogs" }?.seen.isEmpty == true)
     }

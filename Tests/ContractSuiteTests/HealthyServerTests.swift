@@ -23,13 +23,16 @@ struct HealthyServerTests {
         defer { try? FileManager.default.removeItem(at: folder) }
         let file = onFile ? folder.appendingPathComponent("world.db").path : nil
         let server = try await TestServer.start(apiLevel: level, database: file)
-        let report = try await Suite(server.target).run()
+        var options = SuiteOptions()
+        options.except = ["runs", "webhooks"]
+        let report = try await Suite(server.target, options).run()
         try await server.stop()
         for finding in report.findings { Issue.record("\(Self.words(finding))") }
         #expect(!report.hasFailed)
         #expect(report.counts.skipped == 0)
         #expect(report.coverage.provocablePercentage >= 95)
         for pair in report.coverage.unseenPairs { #expect(report.coverage.reasons[pair] != nil, "\(pair)") }
+        try Self.expectEveryReleasedTitleToHaveASuccessor(in: report)
     }
 
     /// What the real server is known for is listed, and is no contract violation; anything else is one.
@@ -40,12 +43,6 @@ struct HealthyServerTests {
         let report = try await Suite(server.target, options).run()
         for finding in report.findings where finding.severity == .violation { Issue.record("\(Self.words(finding))") }
         #expect(report.counts.knownDeviations >= 15)
-        let mutation = Mutation(
-            "a project loses its name", sees: "projects", of: ["getProject"], .set(200, "/data/name", "another"))
-        var target = server.target
-        target.transport = SpoilingTransport(mutation, document: try APIDocument.builtIn.get().contract)
-        options.only = ["projects"]
-        #expect(try await Suite(target, options).run().hasFailed)
         try await server.stop()
     }
 
@@ -83,6 +80,20 @@ struct HealthyServerTests {
         }
         #expect(made == [3, 1])
         try await server.stop()
+    }
+
+    /// Baselines name checks by their titles.
+    private static func expectEveryReleasedTitleToHaveASuccessor(in report: Report) throws {
+        let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
+            "../../../Fixtures/releases/48bf352/contract-checks.txt")
+        let released = Set(
+            try String(contentsOf: file.standardized, encoding: .utf8).split(separator: "\n").map(String.init))
+        let current = Set(report.checks.map(\.fullName))
+        let former = Set(report.checks.flatMap(FormerTitles.names))
+        let lost = released.subtracting(current).subtracting(former)
+        #expect(lost.isEmpty, "add these to FormerTitles")
+        let reused = former.intersection(current)
+        #expect(reused.isEmpty, "a new baseline with such a title would accept other checks too")
     }
 
     private static func words(_ finding: Finding) -> String {

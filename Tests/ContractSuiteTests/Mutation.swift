@@ -1,12 +1,24 @@
+import MockCore
 import Scheduler0Client
 import WireJSON
 
-/// One way in which a server can break the contract, and the scenario that sees it.
+/// One change of a server, and the scenario that sees it.
 struct Mutation: Sendable, CustomStringConvertible {
     struct HTTPRequest: Sendable {
         let request: TransportRequest
         /// Nil for what is no operation.
         let operationID: String?
+    }
+
+    typealias Send = @Sendable (TransportRequest) async throws -> TransportResponse
+
+    enum Verdict: Equatable {
+        /// The run fails under both profiles, in the check with this title if one is given.
+        case fails(String? = nil)
+        /// The change is what the real server does, or hides behind it, so it fails only the documented profile.
+        case isQuirk(String)
+        /// The document allows the change.
+        case passes
     }
 
     enum Kind: Sendable {
@@ -22,6 +34,12 @@ struct Mutation: Sendable, CustomStringConvertible {
         case remember(Int)
         /// Answers a GET as it was answered the time before.
         case late
+        /// Takes the place of the server, which it reaches through `send`.
+        case relay(@Sendable (TransportRequest, _ send: Send) async throws -> TransportResponse)
+        /// Turns a webhook into those that arrive.
+        case webhook(@Sendable (MockCore.HTTPRequest) -> [MockCore.HTTPRequest])
+        /// Changes the status that the server gets for a webhook.
+        case webhookStatus(Int, Int)
         /// Besides a response of this status, does something behind the caller's back.
         case also(Int, @Sendable (TransportRequest) -> TransportRequest?)
     }
@@ -31,12 +49,19 @@ struct Mutation: Sendable, CustomStringConvertible {
     /// Empty for all.
     let operations: Set<String>
     let kind: Kind
+    var verdict = Verdict.fails()
 
     init(_ description: String, sees scenario: String, of operations: Set<String> = [], _ kind: Kind) {
         self.description = description
         self.scenario = scenario
         self.operations = operations
         self.kind = kind
+    }
+
+    func that(_ verdict: Verdict) -> Mutation {
+        var mutation = self
+        mutation.verdict = verdict
+        return mutation
     }
 
     func concerns(_ operationID: String?) -> Bool {
@@ -56,6 +81,21 @@ extension Mutation.Kind {
 
     static func set(_ status: Int = 200, _ pointer: String, _ value: JSON?) -> Mutation.Kind {
         .json(status) { $0.set(pointer, value) }
+    }
+
+    /// Changes the object in a request's body, or each object of its list.
+    static func sent(_ change: @escaping @Sendable (inout JSONObject) -> Void) -> Mutation.Kind {
+        .request { request in
+            func changed(_ value: JSON) -> JSON {
+                guard var object = value.objectValue else { return value }
+                change(&object)
+                return .object(object)
+            }
+            guard let old = try? JSON.parse(request.body) else { return false }
+            let new = old.arrayValue.map { .array($0.map(changed)) } ?? changed(old)
+            request.body = new.serialized()
+            return new != old
+        }
     }
 
     static func status(_ old: Int, _ new: Int) -> Mutation.Kind {

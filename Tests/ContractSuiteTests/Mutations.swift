@@ -1,10 +1,11 @@
 import Scheduler0Client
 import WireJSON
 
-/// What a server can do wrong.
+/// What a server can do wrong, and what it may do differently.
 enum Mutations {
     static let all: [Mutation] =
         envelope + fields + statuses + lists + writes + rights + secrets + meanings + SubtleMutations.all
+        + WriteMutations.all + RunMutations.all + Variations.all
 
     // MARK: - Around the response
 
@@ -29,7 +30,8 @@ enum Mutations {
             "a body under 204", sees: "projects", .bytes(204) { $0 = Array(#"{"data":null,"success":true}"#.utf8) }),
         Mutation("content type text/html", sees: "projects", .header("Content-Type", "text/html", status: 200)),
         Mutation("no content type", sees: "projects", .header("Content-Type", nil, status: 200)),
-        Mutation("no Allow under 405", sees: "routing", .header("Allow", nil, status: 405)),
+        Mutation("no Allow under 405", sees: "routing", .header("Allow", nil, status: 405)).that(
+            .isQuirk("no-allow-header")),
         Mutation("no Location under 202", sees: "jobs", .header("Location", nil, status: 202)),
         Mutation("a Location elsewhere", sees: "jobs", .header("Location", "/async-tasks/another", status: 202)),
         Mutation("no quota headers", sees: "prompts", .header("X-RateLimit-Remaining", nil, status: 200)),

@@ -21,6 +21,12 @@ final class SpoilingTransport: Transport {
 
     func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
         let call = call(request)
+        if case .relay(let relay) = mutation.kind, mutation.concerns(call.operationID) {
+            count.withLock { $0 += 1 }
+            do { return try await relay(request) { try await self.inner.exchange($0, timeout: timeout) } } catch {
+                throw error as? TransportError ?? .unreachable("\(error)")
+            }
+        }
         if case .request(let change) = mutation.kind, mutation.concerns(call.operationID) {
             var changed = request
             if change(&changed) {
@@ -60,7 +66,7 @@ final class SpoilingTransport: Transport {
         guard mutation.concerns(call.operationID) else { return response }
         var changed = response
         switch mutation.kind {
-        case .request, .swallow: return response
+        case .request, .swallow, .relay, .webhook, .webhookStatus: return response
         case .response(let spoil): spoil(call, &changed)
         case .instead(let statuses, let other):
             guard statuses.contains(response.status), let request = other(call.request) else { return response }

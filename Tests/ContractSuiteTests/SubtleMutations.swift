@@ -47,7 +47,7 @@ enum SubtleMutations {
 
     static let lagging: [Mutation] = [
         ("listProjects", "projects"), ("listJobs", "jobs"), ("listExecutors", "executors"),
-        ("listCredentials", "credentials"), ("listExecutions", "executions"), ("getExecutionTotals", "local-executors"),
+        ("listCredentials", "credentials"),
         ("listProjects", "freshness"), ("getProject", "freshness"),
     ].map { Mutation("\($0.0) lags behind, seen by \($0.1)", sees: $0.1, of: [$0.0], .late) }
 

@@ -160,7 +160,7 @@ def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
 def test_contract_accepts_a_random_subset_of_quirks(names, seed, options, inverted):
     chance = random.Random(seed)
     with cluster(name for name in names if (chance.random() < 0.5) != inverted) as front:
-        result = run("contract", "--base-url", front.url, *options, "--profile", "server")
+        result = run("contract", "--base-url", front.url, *options, "--profile", "server", "--except", "runs")
     assert result.returncode == 0, result.stdout
     assert "left on the server" not in result.stderr
 

@@ -3,8 +3,11 @@
 import json
 import os
 import subprocess
+import time
 from dataclasses import replace
 
+import pytest
+from support.checkout import ROOT
 from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, Response, envelope, gateway, mock, run
 
 
@@ -78,7 +81,8 @@ def test_exec_does_not_blame_the_suite_for_its_invalid_requests(cli, program):
 def test_a_missing_allow_header_is_one_whole_sentence():
     with mock(profile="server") as url:
         (finding,) = findings(url, "routing")
-    assert (finding["sentence"], finding["count"]) == ("expected GET in Allow, found no Allow header", 4)
+    assert finding["sentence"] == "PATCH /projects is not allowed: expected GET in Allow, found no Allow header"
+    assert finding["count"] == 4
 
 
 def test_calibrate_quotes_a_failure_that_comes_with_status_200():
@@ -86,3 +90,62 @@ def test_calibrate_quotes_a_failure_that_comes_with_status_200():
     with mock() as url, gateway(lambda r: failure if r.path.startswith("/executions") else r.send(url)) as front:
         output = run("calibrate", "--base-url", front.url, *KEY).stdout
     assert "the disk is full" in output and "unexpected body" not in output
+
+
+@pytest.mark.parametrize("profile", ["documented", "server"])
+@pytest.mark.parametrize("blocks", [False, True])
+def test_a_task_that_does_not_end_is_waited_for_once(profile, blocks):
+    with mock(profile=profile) as url:
+
+        def respond(request):
+            response = request.send(url)
+            if not request.path.startswith("/async-tasks/"):
+                return response
+            if blocks:
+                time.sleep(3)
+                raise ConnectionError
+            return envelope(200, {**response.data, "state": 1, "output": ""})
+
+        with gateway(respond) as front:
+            found = findings(front.url, "jobs,batches,runs", "--timeout", 2, "--profile", profile)
+    assert [each["cause"] for each in found if each["severity"] == "breach"] == ["an async task does not end"]
+    assert len({request.path for request in front.requests if request.path.startswith("/async-tasks/")}) == 1
+
+
+def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
+    with mock(profile="server") as url:
+
+        def respond(request):
+            response = request.send(url)
+            is_log = request.path == "/executions"
+            return replace(response, body=response.body.replace(b'"state":2', b'"state":1')) if is_log else response
+
+        with gateway(respond) as front:
+            result = contract(front.url, "local-executors", "--profile", "server", "--report", f"html={tmp_path}/html")
+    rule = "reported runs appear in the log and its totals"
+    assert f"1. BREACH {rule}: expected their states: [0, 1, 2], found [0, 1]" in result.stdout
+    assert '"tag">known deviation<' in (tmp_path / "html").read_text()
+
+
+def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path):
+    baseline = ["--baseline", ROOT / "Fixtures/releases/48bf352/contract-baseline.json"]
+    with mock(profile="server", backup_dir=tmp_path) as url:
+        result = run("contract", "--base-url", url, *OPERATOR, "--except", "runs,quotas", *baseline)
+        assert result.returncode == 0 and "write it again with --write-baseline" in result.stdout, result.stdout
+
+        def respond(request):
+            is_hit = request.method == "DELETE" and request.path.startswith("/jobs/")
+            return envelope(400, "deletedBy is required") if is_hit else request.send(url)
+
+        with gateway(respond) as front:
+            assert "1. BREACH jobs can be deleted: " in contract(front.url, "jobs", *baseline).stdout
+
+
+def test_the_fields_of_an_update_come_from_the_document(tmp_path):
+    document = json.loads((ROOT / "openapi.json").read_text())
+    del document["webhooks"]
+    document["components"]["schemas"]["ProjectUpdate"]["properties"]["name"] = {"type": "string"}
+    (tmp_path / "own.json").write_text(json.dumps(document))
+    with mock() as url:
+        (finding,) = findings(url, "projects", "--openapi", tmp_path / "own.json")
+    assert finding["check"] == "projects: updateProject stores name"

@@ -50,8 +50,10 @@ def test_destructive_checks_need_proof_of_a_mock(cluster, route):
 def test_rows_are_deleted_whatever_the_response(cluster, fault):
     def respond(request):
         if fault == "accepts anything" and (request.method, request.path) == ("POST", "/credentials"):
-            request.body = b'{"createdBy":"anyone"}'
+            author = json.loads(request.body).get("createdBy") or "nobody"
+            request.body = json.dumps({"createdBy": author}).encode()
         response = request.send(cluster)
+        response.body = response.body.replace(b'"createdBy":"nobody"', b'"createdBy":""')
         if response.status != 201:
             return response
         return {

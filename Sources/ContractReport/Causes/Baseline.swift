@@ -15,6 +15,11 @@ package struct Baseline: Sendable, Hashable {
     /// Maps each cause's ID to a description for people who read the file.
     private var words: [String: String] = [:]
 
+    /// The checks of earlier releases that would have stopped at an accepted violation in this run.
+    private var stoppedChecks: Set<String> = []
+    /// Whether a violation was accepted only because an earlier release would not have reached it.
+    package private(set) var hasAcceptedUnlisted = false
+
     /// Accepts all the contract violations in a report, including those that an earlier baseline accepted.
     package init(of report: Report) {
         for finding in report.findings where finding.severity == .violation || finding.severity == .accepted {
@@ -81,16 +86,30 @@ package struct Baseline: Sendable, Hashable {
     package var count: Int { places.count }
 
     /// Whether every cause of the finding is accepted at the place where it occurred.
-    func accepts(_ finding: Finding) -> Bool {
-        finding.causes.allSatisfy { cause in
-            guard let places = places[cause.id] else { return false }
-            return cause.place.map { places.isEmpty || places.contains($0) } ?? true
+    ///
+    /// A check of an earlier release stopped at its first failure, so a baseline of that release cannot list what the
+    /// rest of the check would have found. The checks that replace that rest are therefore accepted as well.
+    mutating func accepts(_ finding: Finding, formerChecks: [String]) -> Bool {
+        let isListed = finding.causes.allSatisfy { cause in
+            lists(cause, at: cause.place) || formerChecks.contains { lists(cause, at: $0) }
         }
+        if isListed {
+            stoppedChecks.formUnion(formerChecks.filter { check in finding.causes.contains { lists($0, at: check) } })
+            return true
+        }
+        guard !stoppedChecks.isDisjoint(with: formerChecks) else { return false }
+        hasAcceptedUnlisted = true
+        return true
+    }
+
+    private func lists(_ cause: Cause, at place: String?) -> Bool {
+        cause.ids.compactMap { places[$0] }.contains { $0.isEmpty || place.map($0.contains) ?? true }
     }
 
     /// Describes the accepted violations that the report no longer has. The report must be of a complete run.
     func gone(from report: Report) -> [String] {
-        let met = Set(report.findings.flatMap(\.causes).map(\.id))
-        return places.keys.filter { !met.contains($0) }.sorted().map { words[$0] ?? $0 }
+        let found = Set(report.findings.flatMap(\.causes).flatMap(\.ids))
+        let gone = places.filter { !found.contains($0.key) && $0.value.isDisjoint(with: stoppedChecks) }
+        return gone.keys.sorted().map { words[$0] ?? $0 }
     }
 }

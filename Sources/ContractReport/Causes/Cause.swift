@@ -10,6 +10,10 @@ package struct Cause: Sendable, Hashable {
     /// The operation or check in which the problem occurred, or nil if it can affect any request at random. A baseline
     /// treats a known cause at a new place as a new violation.
     package let place: String?
+    /// The ID that releases up to 0.4.0 gave this cause.
+    var formerID: String?
+
+    var ids: [String] { [id, formerID].compactMap(\.self) }
 }
 
 extension Finding {
@@ -33,6 +37,7 @@ extension Finding {
         if let deviation { return ["habit \(deviation.row) \(deviation.sentence)"] }
         guard let expectation, fault == nil, violations.isEmpty else { return [cause.id] }
         switch expectation.subject {
+        case .message: return ["wording"]
         case .secret(let name): return ["leak of \(name)"]
         case .ownRows: return ["isolation of \(Cause.lasting(expectation.expected))"]
         case .status where seriousness == .errorDetail:
@@ -46,13 +51,20 @@ extension Finding {
     }
 
     static func cause(_ expectation: Expectation, _ checkName: String?) -> Cause {
+        var former = expectation
+        former.expected = expectation.formerExpected ?? expectation.expected
+        former.found = expectation.formerFound ?? expectation.found
+        return Cause(id: causeID(expectation, checkName), place: checkName, formerID: causeID(former, checkName))
+    }
+
+    private static func causeID(_ expectation: Expectation, _ checkName: String?) -> String {
         let scenario = checkName.map { String($0.prefix { $0 != ":" }) + ": " } ?? ""
         // Status codes stay in the ID. Other numbers are removed, because they change from run to run.
         guard expectation.isAboutStatus else {
             let found = checkName == nil ? ", not \(Cause.lasting(expectation.found))" : ""
-            return Cause(id: Cause.masked(scenario + Cause.lasting(expectation.expected) + found), place: checkName)
+            return Cause.masked(scenario + Cause.lasting(expectation.expected) + found)
         }
-        return Cause(id: "\(scenario)\(expectation.expected), not \(expectation.found.prefix(40))", place: checkName)
+        return "\(scenario)\(expectation.expected), not \(expectation.found.prefix(40))"
     }
 }
 

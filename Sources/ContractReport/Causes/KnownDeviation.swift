@@ -29,20 +29,9 @@ package struct KnownDeviation: Sendable, Hashable {
         if ExchangeDeviation(rawValue: row)?.explains(finding) == true { return true }
         guard let check = finding.checkName, finding.fault == nil else { return false }
         return signs.contains { sign in
-            sign.symptom.shows(in: finding) && Self.fits(check, sign.check)
+            sign.symptom.shows(in: finding) && TitlePattern(sign.check).wildcards(in: check) != nil
                 && (sign.body.isEmpty || finding.exchange?.responseBody.bytes.firstRange(of: sign.body.utf8) != nil)
         }
     }
 
-    private static func fits(_ name: String, _ pattern: String) -> Bool {
-        let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
-        guard parts.count > 1, let first = parts.first, let last = parts.last else { return name == pattern }
-        guard name.hasPrefix(first), name.hasSuffix(last) else { return false }
-        var rest = name.dropFirst(first.count)
-        for part in parts.dropFirst().dropLast() where !part.isEmpty {
-            guard let place = rest.firstRange(of: part) else { return false }
-            rest = rest[place.upperBound...]
-        }
-        return rest.count >= last.count
-    }
 }

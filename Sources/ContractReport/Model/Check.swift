@@ -15,6 +15,8 @@ package struct Check: Sendable, Hashable {
     package var operationID: String?
     package var outcome: Outcome
     package var durationMilliseconds: Double
+    /// The full names of the checks of earlier releases that this one replaces, wholly or in part.
+    package var formerNames: [String] = []
 
     package init(
         name: String, scenario: String, operationID: String? = nil, outcome: Outcome, durationMilliseconds: Double = 0

@@ -22,6 +22,9 @@ package struct Finding: Sendable, Hashable {
         /// For example, `status 200`.
         package var found: String
         package var subject = Subject.other
+        /// The wording of releases up to 0.4.0, if it differs. Their baselines identify the cause by it.
+        package var formerExpected: String?
+        package var formerFound: String?
 
         package init(expected: String, found: String) {
             self.expected = expected
@@ -81,6 +84,9 @@ package struct Finding: Sendable, Hashable {
 
     /// The number of individual violations and failed expectations in this finding.
     package var faultCount: Int { fault == nil && summary == nil ? violations.count + (expectation == nil ? 0 : 1) : 1 }
+
+    /// Whether only the wording of a message differs from what was expected.
+    var isAboutWording: Bool { expectation?.subject == .message }
 
     /// Adds another failed expectation about the same exchange, so that the exchange is reported only once.
     package mutating func absorb(_ consequence: Expectation) { consequences.append(consequence) }

@@ -57,6 +57,8 @@ package struct Report: Sendable {
     package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.
     package var notes: [String] = []
+    /// Why a run of the contract suite has not checked that jobs run. The verdict says so.
+    package var whyRunsAreUnchecked: String?
     /// Whether the run was interrupted, in which case a lack of findings does not mean that it passed.
     package var isInterrupted = false
     private var couldNotRun = false
@@ -95,7 +97,7 @@ package struct Report: Sendable {
         var check = check
         for var finding in findings {
             finding.checkName = check.fullName
-            finding = judged(finding)
+            finding = judged(finding, formerChecks: check.formerNames)
             let isNews = isNews(finding)
             switch finding.severity {
             case .warning: continue
@@ -149,16 +151,16 @@ package struct Report: Sendable {
     }
 
     /// Returns the finding with the severity that this report's options, known deviations and baseline give it.
-    private func judged(_ finding: Finding) -> Finding {
+    private mutating func judged(_ finding: Finding, formerChecks: [String] = []) -> Finding {
         var finding = finding.settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
         let chosen = finding.uncheckedAPI == nil ? severities[finding.kind] : nil
         finding.severity = isAccepted ? .accepted : chosen ?? finding.severity
-        guard finding.severity == .violation else { return finding }
+        guard finding.severity == .violation || finding.isAboutWording else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation
             finding.severity = .deviation
-        } else if baseline?.accepts(finding) == true {
+        } else if baseline?.accepts(finding, formerChecks: formerChecks) == true {
             finding.severity = .accepted
         }
         return finding

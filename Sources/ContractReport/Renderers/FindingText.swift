@@ -31,8 +31,21 @@ struct FindingText {
 
     /// A one-sentence description of the cause, based on all its occurrences.
     var sentence: String {
-        guard let fault = finding.fault, finding.deviation == nil else { return label }
+        guard finding.deviation == nil else { return label }
+        guard let fault = finding.fault else { return rule.map { "\($0): \(label)" } ?? label }
         return PlainText.short(GatewayText(fault, finding, coverage).sentence, Self.lineLimit)
+    }
+
+    /// The rule that a check of the suite has found broken. It is nil for the rules that apply to every exchange.
+    private var rule: String? {
+        guard let check = finding.checkName, let expectation = finding.expectation, finding.summary == nil else {
+            return nil
+        }
+        switch expectation.subject {
+        case .secret, .ownRows, .requestedRow: return nil
+        case .message: return "a message is worded differently, with the right status"
+        case .status, .success, .value, .other: return PlainText.oneLine(String(check.drop { $0 != " " }.dropFirst()))
+        }
     }
 
     /// What to do about it, where that is known.
@@ -48,7 +61,7 @@ struct FindingText {
     }
 
     /// Says how often and where the cause occurred, as in
-    /// `39 times; deleteProject, deleteJob; first in "projects: deleted, it is gone"`.
+    /// `39 times; deleteProject, deleteJob; first in "jobs: a job can be deleted"`.
     var extent: String? {
         var parts: [String] = []
         if finding.count > 1 { parts.append("\(finding.count) times") }

@@ -13,8 +13,9 @@ extension HTMLReport {
 
     private func item(_ finding: Finding, number: Int) -> String {
         let evidence = FindingText(finding, in: report.coverage)
+        let tag = finding.severity == .deviation ? "known deviation" : finding.severity.rawValue
         var html = "<details class=\"row card \(finding.severity.rawValue)\"\(number == 1 ? " open" : "")>\n"
-        html += "<summary><b class=\"tag\">\(finding.severity.rawValue)</b> \(MarkupText.escaped(evidence.sentence))"
+        html += "<summary><b class=\"tag\">\(tag)</b> \(MarkupText.escaped(evidence.sentence))"
         if let extent = evidence.extent { html += "<small>\(MarkupText.escaped(extent))</small>" }
         html += "</summary>\n"
         if let advice = evidence.advice { html += "<p>To do: \(MarkupText.escaped(advice))</p>\n" }

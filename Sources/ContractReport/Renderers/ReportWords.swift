@@ -17,6 +17,11 @@ struct ReportWords {
     var verdictWord: String { report.hasFailed ? "RED" : report.isInterrupted ? "INTERRUPTED" : "GREEN" }
 
     var verdictReason: String {
+        guard let reason = report.whyRunsAreUnchecked, !report.isInterrupted else { return result }
+        return "\(result); not checked: whether jobs run (\(PlainText.oneLine(reason)))"
+    }
+
+    private var result: String {
         let counts = report.counts
         guard report.hasFailed else {
             if report.isInterrupted { return "no breach so far" }

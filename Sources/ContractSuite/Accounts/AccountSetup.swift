@@ -42,7 +42,10 @@ struct AccountSetup: Sendable {
                 let accounts = try await SuiteAccounts.found(by: admin, usesUpQuotas: usesUpQuotas)
                 return (accounts: accounts, id: try await accounts.account(for: .home, tokens: tokens))
             }
-            if let own { return (own.accounts, own.id) }
+            if let own {
+                await own.accounts.provideExecutions(in: own.id, recorder, timeout: options.timeout)
+                return (own.accounts, own.id)
+            }
         }
         if target.account == nil, target.staysInAccount { throw CouldNotRun("no account was given: give --account-id") }
         let account = target.account ?? 1
@@ -89,7 +92,7 @@ struct AccountSetup: Sendable {
 
     /// Finds the scopes that the user's key lacks. The requests name IDs that do not exist, which works because the
     /// server checks the scope first. Read in source: server-behaviour 2.2 (order of checks).
-    private func lackingScopes(_ client: Scheduler0) async -> Set<Scope> {
+    func lackingScopes(_ client: Scheduler0) async -> Set<Scope> {
         var lacking: Set<Scope> = []
         for scope in Self.workingScopes {
             let operation = recorder.document.operations.first {

@@ -46,6 +46,9 @@ struct Callers: Sendable {
 
     /// Whether the home account is the suite's own, and holds nothing else.
     var ownsHome: Bool { accounts != nil }
+
+    /// Whether the suite may use executions of the home account's quota.
+    var maySpendExecutions: Bool { ownsHome || mayHarm }
 }
 
 /// The reasons that a report gives for a skipped check.
@@ -58,6 +61,8 @@ enum SkipReason {
         "would leave a project in the System account, where none can be deleted: give another --account-id"
     static let harmful = "destructive: runs only against this mock or with --may-harm"
     static let crashesHandler = "can crash a request handler: runs only against this mock or with --may-harm"
+    static let spendsExecutions = "uses executions of your account: runs only against this mock or with --may-harm"
+    static let stalledTask = "needs an async task, and an earlier one has not ended"
     static let leavesAccount =
         "would leave an account behind: runs only the first time, against this mock or with --may-harm"
 

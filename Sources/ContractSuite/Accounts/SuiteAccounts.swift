@@ -1,6 +1,7 @@
 import Scheduler0API
 import Scheduler0Client
 import Synchronization
+import WireJSON
 
 /// The accounts that the suite creates for itself. Each is named after its purpose.
 ///
@@ -9,6 +10,8 @@ import Synchronization
 final class SuiteAccounts: Sendable {
     enum Purpose: String, CaseIterable, Sendable {
         case home, other, balances, features, schedules
+        /// Jobs run in this account, so that their late log rows do not disturb other checks.
+        case runs
         /// This account is never given tokens.
         case poor
         /// A run exhausts this account's monthly quotas, so it is never reused.
@@ -27,6 +30,9 @@ final class SuiteAccounts: Sendable {
 
     /// This many of the newest accounts are searched for those of an earlier run.
     private static let depth: Int64 = 50
+
+    /// The quota of a new account. With more, cleaning up the log would deactivate its jobs (`cleanup-retires-jobs`).
+    private static let executions: Int64 = 1_000
 
     private init(admin: Scheduler0) { self.admin = admin }
 
@@ -57,9 +63,25 @@ final class SuiteAccounts: Sendable {
         if let known = state.withLock({ $0.known[purpose] }) { id = known } else { id = try await make(purpose).id }
         if tokens > 0 {
             let balance = try await admin.getAccountTokens(id).tokens
-            if balance < tokens { _ = try await admin.addAccountTokens(id, amount: tokens - balance) }
+            if balance < tokens { _ = try await admin.addAccountTokens(id, amount: tokens - max(balance, 0)) }
         }
+
         return id
+    }
+
+    /// Tops an account's execution quota up, because the real server never renews it.
+    ///
+    /// A failure is not reported here, since the scenario `accounts` checks these operations.
+    func provideExecutions(in id: Int64, _ recorder: Recorder, timeout: Duration) async {
+        var request = TransportRequest(
+            method: "GET", url: "\(admin.baseURL)/api/v1/accounts/\(id)/execution-count",
+            headers: RawCaller.client(admin).headers + [HeaderField("Content-Type", "application/json")])
+        guard let response = try? await recorder.unrecorded(request, timeout: timeout),
+            let left = RawResponse(response).data["executionCount"]?.intValue, left < Self.executions
+        else { return }
+        request.method = "PUT"
+        request.body = JSON.object(["count": .int(Self.executions - max(left, 0))]).serialized()
+        _ = try? await recorder.unrecorded(request, timeout: timeout)
     }
 
     func make(_ purpose: Purpose) async throws(Scheduler0Error) -> Account {
@@ -75,13 +97,13 @@ final class SuiteAccounts: Sendable {
 
     /// Finds the highest account ID by binary search. IDs count up from 1 without gaps, unless a seed has set its own.
     private func latest() async throws -> Int64 {
-        var (there, missing): (Int64, Int64) = (1, 2)
-        while try await account(missing) != nil { (there, missing) = (missing, missing * 2) }
-        while missing - there > 1 {
-            let middle = (there + missing) / 2
-            if try await account(middle) == nil { missing = middle } else { there = middle }
+        var (existing, missing): (Int64, Int64) = (1, 2)
+        while try await account(missing) != nil { (existing, missing) = (missing, missing * 2) }
+        while missing - existing > 1 {
+            let middle = (existing + missing) / 2
+            if try await account(middle) == nil { missing = middle } else { existing = middle }
         }
-        return there
+        return existing
     }
 
     private func account(_ id: Int64) async throws -> Account? {

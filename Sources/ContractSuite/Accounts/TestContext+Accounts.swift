@@ -7,13 +7,13 @@ extension TestContext {
         try await .made(by: admin, in: account, [.read, .write, .execute], recorder)
     }
 
-    /// Returns a caller in one of the suite's own accounts, after deleting its projects and executors. It returns nil
+    /// Returns a caller in one of the suite's own accounts, without the rows of earlier runs. It returns nil
     /// if the suite cannot create accounts, or if this set-up fails.
     func emptyAccount(
         for purpose: SuiteAccounts.Purpose, tokens: Int64 = 0
     ) async throws(Stop) -> Caller? {
         guard let admin = callers.admin, let accounts = callers.accounts else { return nil }
-        return try await check("an account without rows, for \(purpose)", "createAccount") {
+        return try await check("the suite's account \"\(purpose)\" can be prepared", "createAccount") {
             let id = try await accounts.account(for: purpose, tokens: tokens)
             let caller = try await caller(in: id, by: admin)
             try await Self.empty(id, admin)
@@ -22,20 +22,30 @@ extension TestContext {
         }
     }
 
-    /// Deletes projects, with their jobs, and executors.
+    /// Deletes the projects, with their jobs, and the executors that a run of the suite has created.
     private static func empty(_ account: Int64, _ admin: Scheduler0) async throws {
-        for project in try await admin.listProjects(.init(limit: 100), account: account).items {
+        func isOfTheSuite(_ author: String?, _ owner: Int64?) -> Bool {
+            author?.hasPrefix(Recorder.anyAuthor) == true && owner == account
+        }
+        for project in try await admin.listProjects(.init(limit: 100), account: account).items
+        where isOfTheSuite(project.createdBy, project.accountID) {
             try await admin.deleteProject(project.id, deletedBy: "contract suite", account: account)
         }
-        for executor in try await admin.listExecutors(.init(limit: 100), account: account).items {
+        for executor in try await admin.listExecutors(.init(limit: 100), account: account).items
+        where isOfTheSuite(executor.createdBy, executor.accountID) {
             try await admin.deleteExecutor(executor.id, deletedBy: "contract suite", account: account)
         }
+    }
+
+    /// A new project in the home account.
+    func project(_ description: String) async throws -> Project {
+        try await client.createProject(ProjectCreate(name: unique(), description: description, createdBy: author))
     }
 
     /// A local executor that nothing is ever run on.
     func localExecutor(of client: Scheduler0) async throws -> Int64 {
         try await client.registerLocalExecutor(
-            LocalExecutorCreate(name: unique(), command: "true", createdBy: "contract suite")
+            LocalExecutorCreate(name: unique(), command: "true", createdBy: author)
         ).id
     }
 }

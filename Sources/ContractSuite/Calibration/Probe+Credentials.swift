@@ -39,10 +39,11 @@ extension Probe {
         }
         .explains(
             row: 17, "an admin key is rejected for every account but its own",
-            ["*Account*", "*ExecutionCount*", "getAIUsage"].flatMap { operation -> [KnownDeviation.Sign] in
+            ["*Account", "*AccountTokens", "*ExecutionCount*", "getAIUsage"].flatMap {
+                operation -> [KnownDeviation.Sign] in
                 [
                     .init("scopes: \(operation) is allowed with admin", .wrongStatus(403)),
-                    .init("path-ids: \(operation) knows no id *", .status(404, found: 403)),
+                    .init("path-ids: \(operation) returns 404 *", .status(404, found: 403)),
                 ]
             }),
         Probe("missing-account-is-server-error") { server in
@@ -58,14 +59,14 @@ extension Probe {
                 .init("account-header: \($0) with *", .status(400, found: 500))
             }),
         Probe("unknown-credential-is-bad-request") { server in
-            try await server.send("GET", "/credentials/\(Prober.unknownID)")
+            try await server.send("GET", "/credentials/\(RowID.unknown)")
                 .decides("GET of an unknown credential", present: .error(400, "404"), absent: .error(404, "credential"))
         }
         .explains(
             row: 46, "a credential that does not exist is a 400",
             [
-                .init("path-ids: *Credential knows no id *", .status(404, found: 400)),
-                .init("credentials: deleted, it is gone", .status(404, found: 400)),
+                .init("path-ids: *Credential returns 404 *", .status(404, found: 400)),
+                .init("credentials: a deleted credential cannot be *", .status(404, found: 400)),
                 .init("isolation: credentials of another account cannot be *", .status(404, found: 400)),
             ]),
         Probe("body-id-wins") { server in

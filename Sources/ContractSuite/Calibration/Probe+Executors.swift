@@ -5,7 +5,7 @@ import WireJSON
 extension Probe {
     static let executors: [Probe] = [
         Probe("unknown-executor-is-zero") { server in
-            let response = try await server.send("GET", "/executors/\(Prober.unknownID)")
+            let response = try await server.send("GET", "/executors/\(RowID.unknown)")
             return Result(
                 present: response.matches(200) && response.data["id"]?.intValue == 0,
                 absent: response.matches(.error(404, "executor")),
@@ -18,18 +18,19 @@ extension Probe {
                 .init("path-ids: updateExecutor *", .row(0)),
                 .init("isolation: executors of another account cannot be changed", .row(0)),
                 .init("isolation: executors of another account cannot be changed", .status(404, found: 200)),
-                .init("path-ids: getExecutor *", .status(404, found: 200)),
+                .init("path-ids: getExecutor returns 404 *", .status(404, found: 200)),
+                .init("path-ids: updateExecutor returns 404 *", .status(404, found: 200)),
                 .init("isolation: executors of another account cannot be read", .row(0)),
                 .init("isolation: executors of another account cannot be read", .status(404, found: 200)),
             ]
         )
         .explains(
             row: 91, "a deleted executor can still be read",
-            [.init("executors: deleted, it is gone", .accepted(insteadOf: 404))]),
+            [.init("executors: a deleted executor cannot be *", .accepted(insteadOf: 404))]),
         Probe("unknown-executor-delete-is-bad-request") { server in
             var response = try await server.delete("/executors/\(server.deletedExecutor())")
             // This server lets a deleted executor be deleted again, so try an ID that has never existed.
-            if response.status == 204 { response = try await server.delete("/executors/\(Prober.unknownID)") }
+            if response.status == 204 { response = try await server.delete("/executors/\(RowID.unknown)") }
             return response.decides(
                 "DELETE of an unknown executor", present: .error(400, "account id"), absent: .error(404, "executor"))
         }
@@ -37,8 +38,8 @@ extension Probe {
             row: 47,
             "an executor that does not exist is a 400 when it is deleted",
             [
-                .init("executors: deleted, it is gone", .status(404, found: 400)),
-                .init("path-ids: deleteExecutor knows no id *", .status(404, found: 400)),
+                .init("executors: a deleted executor cannot be deleted again", .status(404, found: 400)),
+                .init("path-ids: deleteExecutor returns 404 *", .status(404, found: 400)),
                 .init("isolation: executors of another account cannot be deleted", .status(404, found: 400)),
             ]),
         Probe("deleted-executors-work") { server in
@@ -76,7 +77,7 @@ extension Probe {
         .explains(
             row: 23, "updating an executor returns a different one",
             // The response is executor 1, or an empty row if executor 1 belongs to another account.
-            ["executors: it changes, and keeps its address when none is given", "consistency: updateExecutor *"]
+            ["executors: an update returns the updated executor", "consistency: updateExecutor returns *"]
                 .flatMap {
                     [KnownDeviation.Sign($0, .row(0)), KnownDeviation.Sign($0, .row(1))]
                 }),
@@ -96,7 +97,7 @@ extension Probe {
         }
         .explains(
             row: 21, "a pull also returns inactive jobs",
-            [.init("local-executors: its active jobs are pulled, with a real start", .value("active jobs"))]),
+            [.init("local-executors: a pull leaves inactive jobs out", .value("active jobs"))]),
         Probe("any-report-state") { server in
             // Without a uniqueId the report is neither logged nor counted against the quota.
             let report: JSON = ["jobId": .int(try await server.job()), "state": 7]

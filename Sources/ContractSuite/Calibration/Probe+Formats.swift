@@ -37,10 +37,7 @@ extension Probe {
             let end = job.field("endDate")
             return Result(
                 present: end.isYearOne, absent: end.isNull && job["id"] != nil, "an unset date is \(end.text)")
-        }
-        .explains(
-            row: 30, "an unset date is the year 1",
-            [.init("projects: a project can be made", .value("dateModified"))]),
+        },
         Probe("no-allow-header") { server in
             let response = try await server.test.raw("POST", "/healthcheck", isDocumented: false)
             let allow = response.header("Allow")
@@ -51,7 +48,7 @@ extension Probe {
         }
         .explains(
             row: 58, "a 405 has no Allow header",
-            [.init("routing: * is not allowed", .value("Allow"))]),
+            [.init("routing: * is not allowed", .value("Allow", found: "no Allow header"))]),
     ]
 
     static let closedConnections: [Probe] = [
@@ -103,7 +100,7 @@ extension Probe {
     private static func unknownNode(_ quirk: String, _ action: String, present: RawResponse.Pattern) -> Probe {
         Probe(quirk) { server in
             try server.needsMayHarm("requests a change of cluster membership")
-            return try await server.send("POST", "/cluster/\(action)?nodeId=\(Prober.unknownID)")
+            return try await server.send("POST", "/cluster/\(action)?nodeId=\(RowID.unknown)")
                 .decides("\(action) of an unknown node", present: present, absent: .error(404, "node"))
         }
     }

@@ -6,36 +6,35 @@ import WireJSON
 extension Probe {
     /// Four quirks share this summary, because a report has one entry for each row of server-behaviour 13.2.
     private static let jobRuleSummary = "a job needs createdBy, at most 3 retries and future dates, and keeps its spec"
-    static let jobUpdateCheck = "jobs: a change touches what it names, and nothing else"
 
     static let jobRules: [Probe] = [
         // Each spec below has a next run under whichever cron syntax accepts it.
         specs("cron-seconds-first", accepted: "0 0 0 * *", rejected: "0 9 * * MON")
             .explains(
                 row: 18, "a cron spec of five fields begins with seconds, so that 7 is a month",
-                [.init("job-rules: a job with weekday 7 is refused", .status(400, found: 202))]),
+                [.init("job-rules: a job with weekday 7 in five fields is refused", .status(400, found: 202))]),
         specs("cron-library-syntax", accepted: "0 0 9, * * *", rejected: "@daily "),
         rejects("executor-required", "without executorId", ["executorId": .null], .error(400, "executor"))
             .explains(
                 row: 7, "a job needs an executor",
-                [.init("job-rules: a job without executor is fine", .status(202, found: 400))]),
+                [.init("job-rules: a job without executor is accepted", .status(202, found: 400))]),
         rejects("job-creator-required", "without createdBy", ["createdBy": .null], .error(400, "createdBy"))
             .explains(
                 row: 43, jobRuleSummary,
-                [.init("job-rules: a job without createdBy is fine", .status(202, found: 400))]),
+                [.init("job-rules: a job without createdBy is accepted", .status(202, found: 400))]),
         rejects(
             "past-dates-refused", "that starts in 2020", ["startDate": "2020-01-01T00:00:00Z"], .error(400, "past")
         )
         .explains(
             row: 43, jobRuleSummary,
-            [.init("job-rules: a job with an end in the past is fine", .status(202, found: 400))]),
+            [.init("job-rules: a job with an end in the past is accepted", .status(202, found: 400))]),
         rejects(
             "dates-need-offset", "with a date without offset", ["startDate": "2099-01-01T00:00:00"],
             .error(422, "parsing time")
         )
         .explains(
             row: 72, "a date needs an offset",
-            [.init("job-rules: a job with dates without offset is fine", .status(202, found: 422))]),
+            [.init("job-rules: a job with dates without offset is accepted", .status(202, found: 422))]),
         rejects("strict-job-decoding", "with an empty endDate", ["endDate": ""], .error(422, "parsing time"))
             .explains(
                 row: 72, "the error for an invalid date does not name its field",
@@ -53,8 +52,8 @@ extension Probe {
         .explains(
             row: 43, jobRuleSummary,
             [
-                .init("job-rules: a job with 15 retries is fine", .status(202, found: 400)),
-                .init(jobUpdateCheck, .wrongStatus(400)),
+                .init("job-rules: a job with 15 retries is accepted", .status(202, found: 400)),
+                .init("jobs: an update can raise retryMax above 3", .wrongStatus(400)),
             ]),
         Probe("deleted-owners-accepted") { server in
             try await server.postJob(["executorId": .int(server.deletedExecutor())])
@@ -65,7 +64,7 @@ extension Probe {
             try server.needs(server.test.callers.login != nil, SkipReason.noLogin)
             let client = server.test.client
             let job: JSON = [
-                "projectId": .int(Prober.unknownID), "executorId": .int(Prober.unknownID), "spec": "@yearly",
+                "projectId": .int(RowID.unknown), "executorId": .int(RowID.unknown), "spec": "@yearly",
                 "timezone": "Mars/Olympus", "status": "inactive", "createdBy": server.author,
             ]
             let system = RawCaller.client(client.authenticated(by: client.authentication, account: 1))
@@ -98,7 +97,11 @@ extension Probe {
         }
         .explains(
             row: 43, jobRuleSummary,
-            [.init(jobUpdateCheck, .wrongStatus(400)), .init("jobs: a change to *", .message)]),
+            [
+                .init("jobs: an update can change the spec", .wrongStatus(400)),
+                .init("jobs: updateJob stores spec", .wrongStatus(400)),
+
+            ]),
         Probe("update-needs-project") { server in
             let path = "/jobs/\(try await server.job())"
             try await server.update(path, ["projectId": server.projectID(), "data": "first"]).required(200)
@@ -106,8 +109,11 @@ extension Probe {
                 .decides("PUT of a job without projectId", present: .error(404, "project"), absent: 200)
         }
         .explains(
-            row: 22, "updating a job requires projectId",
-            [.init(jobUpdateCheck, .wrongStatus(404), body: "project")]),
+            row: 22, "updating a job requires projectId, and never moves the job",
+            [
+                .init("jobs: an update needs no projectId", .wrongStatus(404)),
+                .init("jobs: updateJob stores projectId", .value("projectId")),
+            ]),
         Probe("deleted-jobs-readable") { server in
             let response = try await server.send("GET", "/jobs/\(server.deletedJob())")
             return Result(
@@ -117,8 +123,8 @@ extension Probe {
         .explains(
             row: 69, "a deleted job can still be read",
             [
-                .init("jobs: deleted, it is gone", .accepted(insteadOf: 404)),
-                .init("projects: deleted, it is gone, and its jobs with it", .accepted(insteadOf: 404)),
+                .init("jobs: a deleted job cannot be *", .accepted(insteadOf: 404)),
+                .init("projects: the job of a deleted project cannot be read", .accepted(insteadOf: 404)),
             ]),
         Probe("deleted-jobs-come-back") { server in
             let path = "/jobs/\(try await server.deletedJob())"

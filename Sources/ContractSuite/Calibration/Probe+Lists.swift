@@ -37,18 +37,18 @@ extension Probe {
             row: 59, "an invalid query for the list of executors is a 500",
             [.init("paging: /executors?* is refused", .wrongStatus(500))]),
         Probe("empty-page-is-null") { server in
-            let rows = try await server.read("/executions?limit=1&jobId=\(Prober.unknownID)")["executions"]
+            let rows = try await server.read("/executions?limit=1&jobId=\(RowID.unknown)")["executions"]
             return Result(
                 present: rows?.isNull == true, absent: rows?.arrayValue?.isEmpty == true,
                 "an empty page of executions is \(rows?.text.prefix(20) ?? "missing")")
         },
         Probe("fifty-executions-a-page") { server in
-            let limit = try await server.read("/executions?jobId=\(Prober.unknownID)").field("limit")
+            let limit = try await server.read("/executions?jobId=\(RowID.unknown)").field("limit")
             return Result(present: limit == 50, absent: limit == 10, "the default limit of executions is \(limit.text)")
         }
         .explains(
             row: 15, "the execution log has 50 rows a page",
-            [.init("executions: without limit there are 10 rows a page", .value("limit", found: "50"))]),
+            [.init("executions: without limit a page of the log has 10 rows", .value("limit", found: "50"))]),
         Probe("order-direction-ignored") { server in
             // Reports in state 0 are not counted against the quota.
             let path = "/executions?limit=50&jobId=\(try await server.reportedJob(states: [0, 0]))"
@@ -60,11 +60,7 @@ extension Probe {
             let (isAscending, isDescending) = (orders[2] == orders[0], orders[2] == orders[1])
             let order = isAscending == isDescending ? "in no clear order" : isAscending ? "ascending" : "descending"
             return Result(present: isDescending, absent: isAscending, "orderDirection=asc sorts \(order)")
-        }
-        .explains(
-            row: 64,
-            "the execution log honours orderDirection only in upper case and with orderBy",
-            [.init("executions: the log is ordered by *", .value("dates"))]),
+        },
         Probe("hourly-analytics") { server in
             let window = try await server.read("/executions/analytics?startDate=2026-01-01&startTime=12:00:00")
             let count = window["points"]?.arrayValue?.count ?? 0
@@ -72,7 +68,7 @@ extension Probe {
         }
         .explains(
             row: 20, "analytics count by the hour",
-            [.init("executions: analytics count a point a minute around the instant", .value("points", found: "13"))]),
+            [.init("executions: analytics have one point a minute", .value("points", found: "13"))]),
     ]
 }
 

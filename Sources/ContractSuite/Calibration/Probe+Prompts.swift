@@ -49,8 +49,8 @@ extension Probe {
         .explains(
             row: 97, "a blank prompt is a 500",
             [
-                .init("prompts: a blank prompt at * is refused", .status(400, found: 500)),
-                .init("prompts: an answer costs one token, a refusal none", .status(400, found: 500)),
+                .init("prompts: a blank prompt at * is refused", .status(400, found: 500))
+
             ]),
         Probe("prompts-cost-no-token") { server in
             try server.needsMayHarm(Prober.spendsCredits)
@@ -67,7 +67,7 @@ extension Probe {
         .explains(
             row: 39, "prompts cost no tokens of the account",
             [
-                .init("prompts: an answer costs one token, a refusal none", .value("tokens")),
+                .init("prompts: an answered prompt costs one token", .value("tokens", found: "0")),
                 .init("prompts: without tokens there is no answer at *", .status(402, found: 200)),
                 .init("schedule: without tokens nothing is scheduled", .accepted(insteadOf: 402)),
             ]),
@@ -77,7 +77,7 @@ extension Probe {
             let before = try await server.read("/ai/prompt-requests?limit=1")["total"]?.intValue
             let request: JSON = [
                 "prompt": .string(PromptScenario.sentence), "createdBy": server.author,
-                "projectId": try await server.projectID(), "executorId": .int(Prober.unknownID),
+                "projectId": try await server.projectID(), "executorId": .int(RowID.unknown),
             ]
             try await server.send("POST", "/ai/schedule", request).required(404)
             guard let after = try await server.read("/ai/prompt-requests?limit=1")["total"]?.intValue, let before else {

@@ -23,7 +23,11 @@ extension Probe {
         }
         .explains(
             row: 73, "updating a job shifts its dates by the offset of its timezone",
-            [.init(jobUpdateCheck, .value("startDate", found: "2097-01-01T08:00:00Z"))]),
+            [
+                .init(
+                    "jobs: an update keeps the dates of a job outside UTC",
+                    .value("startDate", found: "2097-01-01T08:00:00Z"))
+            ]),
         Probe("first-run-at-start-date") { server in
             let start = "2098-12-30T12:00:00Z"
             let (_, run) = try await server.plannedJob(start: start)
@@ -63,13 +67,13 @@ extension Probe {
 extension Prober {
     /// An active job that starts decades from now, with its first planned run.
     ///
-    /// Not every server logs the plans of local jobs, so this one has a webhook, at a host name that cannot exist.
+    /// Not every server logs the plans of local jobs, so this one has a webhook, at which nothing can listen.
     fileprivate func plannedJob(start: String) async throws -> (id: Int64, run: Instant) {
         guard try await read("/jobs/\(job())").field("startDate").instant == Instant(rfc3339: Self.start) else {
             throw Calibration.Result(.unrecognized, "the server does not keep startDate, so an active job might run")
         }
         let executor = try await executor([
-            "type": "webhook_url", "webhookUrl": "http://calibration.invalid/", "webhookMethod": "POST", "command": "",
+            "type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "POST", "command": "",
         ])
         let id = try await job(["status": "active", "startDate": .string(start), "executorId": .int(executor)])
         guard let run = try await plannedRuns(of: id, until: { !$0.isEmpty }).min() else {

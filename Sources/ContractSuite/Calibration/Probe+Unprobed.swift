@@ -24,7 +24,7 @@ extension Probe {
         undecided("backups-belong-to-system", "never probed: a backup leaves a file on the server")
             .explains(
                 row: 106, "only account 1 can read the task of a backup",
-                [.init("backups: a backup *", .wrongStatus(404), body: "task")]),
+                [.init("backups: an admin key can *", .wrongStatus(404))]),
         undecided("patch-needs-trigger", "concerns Flask-APScheduler"),
         undecided("scheduler-never-recovers", "concerns Flask-APScheduler"),
     ]

@@ -40,7 +40,11 @@ struct Probe: Sendable {
         var result: Result
         do { result = try await run(prober) } catch { result = error as? Result ?? Result(.notProbed, "\(error)") }
         let seen = recorder.endCheck()
-        if let reason = seen.skipReason {
+        if let obstacle = seen.obstacle {
+            recorder.change { $0.add(obstacle.finding) }
+            prober.obstacle = prober.obstacle ?? obstacle.message
+            result = Result(.notProbed, obstacle.message)
+        } else if let reason = seen.skipReason {
             result = Result(reason == SkipReason.missingRoute ? .unrecognized : .notProbed, reason)
         } else if let finding = seen.suspect ?? seen.findings.first(where: { $0.fault != nil }),
             let fault = finding.fault, let exchange = finding.exchange

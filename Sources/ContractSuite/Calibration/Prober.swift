@@ -8,12 +8,13 @@ final class Prober {
     let test: TestContext
     /// The API level, as the response to a prompt has shown it.
     var promptLevel: String?
+    /// The first fault of the server that has ended a probe, such as a wrong ID.
+    var obstacle: String?
     private var validJob: JSONObject?
     private var ownProject: Int64?
 
     /// The jobs' start date, which is so far ahead that none of them runs. It matches their cron spec.
     static let start = "2099-01-01T00:00:00Z"
-    static let unknownID: Int64 = 999_999_999
 
     init(_ test: TestContext) { self.test = test }
 
@@ -103,6 +104,7 @@ final class Prober {
     /// due to what was changed.
     private func jobBody() async throws -> JSONObject {
         if let validJob { return validJob }
+        try test.requireTasks()
         var body: JSONObject = [
             "projectId": .int(try await project()),
             "spec": "0 0 0 1 1 *", "timezone": "UTC", "startDate": .string(Self.start), "status": "inactive",
@@ -118,6 +120,7 @@ final class Prober {
 
     /// Posts a variant of the valid job without waiting for its task. A null leaves the field out.
     func submitJob(_ changes: JSONObject) async throws -> RawResponse {
+        try test.requireTasks()
         var body = try await jobBody()
         for (key, value) in changes { body[key] = value.isNull ? .none : .some(value) }
         return try await send("POST", "/jobs", [.object(body)])
@@ -134,8 +137,7 @@ final class Prober {
 
     func createdJob(_ response: RawResponse) async throws -> Int64 {
         try response.required(202)
-        let task = try await test.client.waitForTask(
-            response.taskID ?? "", atMost: test.options.taskTimeout, every: .milliseconds(25))
+        let task = try await test.finishedTask(response.taskID ?? "", by: test.client)
         return try id(of: (try? JSON.parse(task.output))?[0])
     }
 

@@ -1,4 +1,5 @@
 package import ContractReport
+import Scheduler0API
 import Scheduler0Client
 import Synchronization
 
@@ -45,6 +46,10 @@ extension Suite {
                             + "use another --account-id")
                 }
             }
+            // A row is deleted only after it has been read, so a key that may only write needs another that reads.
+            if !isAdmin, await setup.lackingScopes(client).intersection([.read, .write]) == [.read] {
+                _ = try await Caller.made(by: client, in: id, [.read], recorder)
+            }
             return Callers(
                 home: Caller(account: id, client: client, key: "", secret: "", credentialID: 0), other: nil,
                 admin: isAdmin ? client : nil, login: target.operatorLogin, scoped: [:], accounts: accounts,
@@ -72,7 +77,11 @@ extension Session {
             for probe in probes where !Task.isCancelled && recorder.end == nil && calibration.outage == nil {
                 let result = await probe.result(with: prober)
                 calibration.results[probe.quirk] = result
-                if stopsAtOutage, watched.contains(probe.quirk), [.unrecognized, .notProbed].contains(result.outcome) {
+                if stopsAtOutage, let obstacle = prober.obstacle {
+                    calibration.outage = obstacle
+                } else if stopsAtOutage, watched.contains(probe.quirk),
+                    [.unrecognized, .notProbed].contains(result.outcome)
+                {
                     calibration.outage = await prober.outage()
                 }
                 progress(Check(name: probe.quirk, scenario: test.scenario, outcome: .passed))

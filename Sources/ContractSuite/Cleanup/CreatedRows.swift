@@ -11,21 +11,24 @@ struct CreatedRows: Sendable {
     struct Row: Sendable {
         /// Position in the order of creation.
         let number: Int
-        /// `credentials`, `projects` or `executors`.
+        /// `credentials`, `projects`, `executors` or `jobs`.
         let collection: String
-        /// Nil when the response did not contain one.
+        /// Nil when the response did not contain one, or named another row.
         var id: Int64?
         /// False when the request failed in a way that leaves open whether the row was created.
         let isCertain: Bool
         /// The headers of the request that created it.
         let headers: [HeaderField]
 
+        var rowID: RowID? { id.map { RowID(collection: collection, id: $0) } }
         var account: String? { headers["X-Account-ID"] }
         /// The field in which the suite writes ``Recorder/runMark``.
         var markedField: String { collection == "credentials" ? "createdBy" : "name" }
     }
 
     var rows: [Row] = []
+    /// The collections and accounts to which rows were added, each with the headers of such a request.
+    private(set) var usedLists: [(collection: String, headers: [HeaderField])] = []
     /// The number of the next row.
     private(set) var count = 0
 
@@ -43,14 +46,28 @@ struct CreatedRows: Sendable {
             let account = request.headers["X-Account-ID"]
             rows.removeAll { row in row.account == account && path.hasSuffix("/\(row.collection)/\(row.id ?? -1)") }
         }
+        if operationID == "createJobs", succeeded { noteUse(of: "jobs", request.headers) }
         guard let collection = Self.collections[operationID] else { return }
         let isMarked = String(decoding: request.body, as: UTF8.self).contains(mark)
         guard succeeded || isMarked && (response?.status ?? 500) >= 500 else { return }
+        noteUse(of: collection, request.headers)
         let json = succeeded ? response.flatMap { try? JSON.parse($0.body) } : nil
-        rows.append(
-            Row(
-                number: count, collection: collection, id: json.flatMap { Self.id(of: $0["data"] ?? $0) },
-                isCertain: succeeded && json?["success"]?.boolValue != false, headers: request.headers))
+        var id = json.flatMap { Self.id(of: $0["data"] ?? $0) }
+        // Of two new rows with the same ID, one must be searched for.
+        if rows.contains(where: { $0.collection == collection && $0.id == id }) { id = nil }
+        add(collection, id: id, isCertain: succeeded && json?["success"]?.boolValue != false, headers: request.headers)
+    }
+
+    private mutating func noteUse(of collection: String, _ headers: [HeaderField]) {
+        let account = headers["X-Account-ID"]
+        if usedLists.contains(where: { $0.collection == collection && $0.headers["X-Account-ID"] == account }) {
+            return
+        }
+        usedLists.append((collection, headers))
+    }
+
+    mutating func add(_ collection: String, id: Int64?, isCertain: Bool, headers: [HeaderField]) {
+        rows.append(Row(number: count, collection: collection, id: id, isCertain: isCertain, headers: headers))
         count += 1
     }
 
@@ -72,7 +89,7 @@ struct CreatedRows: Sendable {
             }
             if ids.count < group.count {
                 lines.append(
-                    "up to \(group.count - ids.count) \(first.collection)\(place) whose IDs the server did not return "
+                    "up to \(group.count - ids.count) \(first.collection)\(place) whose IDs are not known "
                         + "(look for \(mark) in \(first.markedField))")
             }
             return lines

@@ -1,3 +1,4 @@
+import HTTPSyntax
 import Scheduler0Client
 import Synchronization
 import WireJSON
@@ -10,14 +11,16 @@ struct RowRemoval: Sendable {
     private typealias Row = CreatedRows.Row
     /// The server no longer responds, or rejects every request.
     private struct ServerLost: Error {}
-    /// Lists are searched this far for rows whose ID is unknown.
-    private static let searchedRows = 10_000
 
     /// Deletes the rows from number `first` on, the latest first, even in a cancelled task.
-    func run(from first: Int = 0) async {
+    ///
+    /// - Parameter searchesLists: Whether to look for marked rows that no response has named, too.
+    func run(from first: Int = 0, searchesLists: Bool = false) async {
         await Task.detached {
             do {
-                for row in rows where row.number >= first && row.id == nil { try await identify(row) }
+                for row in rows where row.number >= first { await dropWrongID(of: row) }
+                for row in rows where row.number >= first && row.id == nil { await identify(row) }
+                if searchesLists, recorder.end == nil { await findUnnamedRows() }
                 for row in rows.reversed() where row.number >= first { try await remove(row) }
             } catch {
                 // The remaining rows are reported.
@@ -26,66 +29,87 @@ struct RowRemoval: Sendable {
     }
 
     private var rows: [Row] { recorder.state.withLock { $0.created.rows } }
+    private var rowGuard: RowGuard { RowGuard(recorder: recorder, timeout: timeout) }
+
+    private func reader(in account: String?) -> RowReader {
+        RowReader(recorder: recorder, account: account, timeout: timeout)
+    }
 
     private func forget(_ row: Row) {
         recorder.state.withLock { state in state.created.rows.removeAll { $0.number == row.number } }
     }
 
+    private func setID(of row: Row, to id: Int64?) {
+        recorder.state.withLock { state in
+            guard let index = state.created.rows.firstIndex(where: { $0.number == row.number }) else { return }
+            state.created.rows[index].id = id
+        }
+    }
+
+    private func dropWrongID(of row: Row) async {
+        guard let id = row.rowID, [.foreign, .missing].contains(await rowGuard.verdict(on: id, in: row.account)) else {
+            return
+        }
+        // A row that had the mark earlier was lost in a restore.
+        if recorder.state.withLock({ $0.guarded.wasOwn(id) }) { forget(row) } else { setID(of: row, to: nil) }
+    }
+
     /// Finds a row's unknown ID by searching its collection for ``Recorder/runMark``.
-    private func identify(_ row: Row) async throws {
-        guard let listed = try await list(row.collection, filter: "", as: row) else { return }
-        let known = rows.filter { $0.collection == row.collection }.compactMap(\.id)
-        let marked = listed.filter { $0[row.markedField]?.stringValue?.contains(recorder.runMark) == true }
-        if let id = marked.compactMap(CreatedRows.id).filter({ !known.contains($0) }).max() {
-            recorder.state.withLock { state in
-                guard let index = state.created.rows.firstIndex(where: { $0.number == row.number }) else { return }
-                state.created.rows[index].id = id
-            }
+    private func identify(_ row: Row) async {
+        guard let listed = await reader(in: row.account).list(row.collection) else { return }
+        if let id = unknownIDs(in: listed, of: row.collection).max() {
+            setID(of: row, to: id)
         } else if !row.isCertain, listed.allSatisfy({ $0[row.markedField] != nil }) {
             forget(row)
         }
     }
 
+    /// Finds the rows that the server has created twice, and the jobs that have outlived their project.
+    private func findUnnamedRows() async {
+        for (collection, headers) in recorder.state.withLock({ $0.created.usedLists }) {
+            let listed = await reader(in: headers["X-Account-ID"]).list(collection) {
+                !$0.contains(where: rowGuard.isMarked)
+            }
+            for id in unknownIDs(in: listed ?? [], of: collection) {
+                recorder.state.withLock { $0.created.add(collection, id: id, isCertain: true, headers: headers) }
+            }
+        }
+    }
+
+    /// The IDs of the marked rows that are not yet due to be deleted.
+    private func unknownIDs(in listed: [JSON], of collection: String) -> [Int64] {
+        let known = rows.filter { $0.collection == collection }.compactMap(\.id)
+        return listed.filter(rowGuard.isMarked).compactMap(CreatedRows.id).filter { !known.contains($0) }
+    }
+
     private func remove(_ row: Row) async throws {
-        guard let id = row.id else { return }
-        let path = "/\(row.collection)/\(id)"
-        if let response = try await send("DELETE", path, as: row) {
+        guard let id = row.rowID, await rowGuard.verdict(on: id, in: row.account) == .own else { return }
+        if let response = try await delete(id.path, as: row) {
             guard response.status >= 300, response.json?["success"] != nil else { return }
         }
         // Neither a lost response nor an error shows that the row is still there: the real server returns 400 for some
         // rows that are already gone.
-        guard let read = try await send("GET", path, as: row) else { return }
-        let isUnknown = [400, 404].contains(read.status) && read.json?["success"] != nil
-        if isUnknown || read.data["deletedBy"]?.stringValue?.isEmpty == false { return forget(row) }
+        switch await reader(in: row.account).read(id) {
+        case .missing: return forget(row)
+        case .row(let fields) where fields["deletedBy"]?.stringValue?.isEmpty == false: return forget(row)
+        case .row, .failed: break
+        }
         guard row.collection == "projects" else { return }
         // A server may refuse to delete a project that has jobs.
-        let jobs = try await list("jobs", filter: "&projectId=\(id)", as: row) ?? []
-        let own = jobs.filter { $0["projectId"]?.intValue == id }.compactMap(CreatedRows.id)
-        for job in own { _ = try await send("DELETE", "/jobs/\(job)", as: row) }
-        if !own.isEmpty { _ = try await send("DELETE", path, as: row) }
+        let jobs = await reader(in: row.account).list("jobs", filter: "&projectId=\(id.id)") ?? []
+        let own = jobs.filter { $0["projectId"]?.intValue == id.id }.compactMap(CreatedRows.id)
+        for job in own { _ = try await delete("/jobs/\(job)", as: row) }
+        if !own.isEmpty { _ = try await delete(id.path, as: row) }
     }
 
-    /// All rows of a collection; nil when they cannot be read.
-    private func list(_ collection: String, filter: String, as row: Row) async throws -> [JSON]? {
-        var all: [JSON] = []
-        while all.count < Self.searchedRows {
-            let response = try await send("GET", "/\(collection)?limit=100&offset=\(all.count)\(filter)", as: row)
-            guard let response, response.status == 200, response.data.objectValue != nil else { return nil }
-            let page = response.data[collection]?.arrayValue ?? []
-            all += page
-            if page.count < 100 { return all }
-        }
-        return nil
-    }
-
-    /// Sends a request as the row's creator, then with the user's credentials if that is rejected.
-    private func send(_ method: String, _ path: String, as row: Row) async throws -> RawResponse? {
+    /// Sends a DELETE as the row's creator, then with the user's credentials if that is rejected.
+    private func delete(_ path: String, as row: Row) async throws -> RawResponse? {
         let kept = row.headers.filter { ["x-account-id", "content-type"].contains($0.name.lowercased()) }
         var last: RawResponse?
         for headers in [row.headers, (recorder.target.authentication?.headers ?? []) + kept] {
             var request = TransportRequest(
-                method: method, url: "\(recorder.target.baseURL)/api/v1\(path)", headers: headers,
-                body: method == "DELETE" ? Array(#"{"deletedBy":"contract suite"}"#.utf8) : [])
+                method: "DELETE", url: "\(recorder.target.baseURL)/api/v1\(path)", headers: headers,
+                body: Array(#"{"deletedBy":"contract suite"}"#.utf8))
             last = await send(request)
             // A follower redirects writes to its leader.
             if [301, 302].contains(last?.status), let leader = last?.header("Location"), leader.hasSuffix(path) {
@@ -98,9 +122,7 @@ struct RowRemoval: Sendable {
         return last
     }
 
-    /// Deletions are validated like any other exchange; lookups are not.
     private func send(_ request: TransportRequest) async -> RawResponse? {
-        if request.method == "GET" { return try? await RawResponse(recorder.unrecorded(request, timeout: timeout)) }
-        return try? await RawResponse(recorder.exchange(request, timeout: timeout))
+        try? await RawResponse(recorder.exchange(request, timeout: timeout))
     }
 }

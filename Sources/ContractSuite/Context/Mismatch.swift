@@ -7,4 +7,14 @@ struct Mismatch: Error {
     var about = Finding.Expectation.Subject.other
     /// The exchange at fault; by default the latest one.
     var source: Recorder.Recorded?
+    /// The wording in the baselines of releases up to 0.4.0, if it differs.
+    var formerExpected: String?
+    var formerFound: String?
+
+    var expectation: Finding.Expectation {
+        var expectation = Finding.Expectation(expected: expected, found: found, about: about)
+        expectation.formerExpected = formerExpected
+        expectation.formerFound = formerFound
+        return expectation
+    }
 }

@@ -1,6 +1,7 @@
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
 import WireJSON
 
 extension TestContext {
@@ -11,7 +12,7 @@ extension TestContext {
     ) throws(Mismatch) {
         guard !isSo else { return }
         throw Mismatch(
-            expected: expected, found: found().map { Self.shortened(Self.words($0)) } ?? "not so", about: subject)
+            expected: expected, found: found().map(ValueText.of) ?? "the opposite", about: subject)
     }
 
     /// - Parameter subject: By default the value that `what` names.
@@ -20,8 +21,20 @@ extension TestContext {
     ) throws(Mismatch) {
         guard found != expected else { return }
         throw Mismatch(
-            expected: "\(what) \(Self.shortened(Self.words(expected)))", found: Self.shortened(Self.words(found)),
-            about: subject ?? .value(String(what.prefix { $0 != ":" })))
+            expected: "\(what) \(ValueText.of(expected))", found: ValueText.of(found),
+            about: subject ?? .value(String(what.prefix { $0 != ":" })),
+            formerExpected: "\(what) \(ValueText.former(expected))".replacing(author, with: Recorder.anyAuthor),
+            formerFound: ValueText.former(found))
+    }
+
+    /// Warns if a message does not contain `word`. The document promises statuses, and not the wording of messages.
+    func expectWording(_ message: String, _ word: String, source: Recorder.Recorded? = nil) {
+        guard !word.isEmpty, !message.localizedLowercaseContains(word) else { return }
+        let source = source ?? recorder.last
+        let finding = Finding(
+            severity: .warning, operationID: source?.operationID, exchange: source?.exchange,
+            expectation: .init(expected: "a message about \"\(word)\"", found: ValueText.of(message), about: .message))
+        recorder.state.withLock { $0.seen.warnings.append(finding) }
     }
 
     func require<Value>(_ value: Value?, _ expected: String) throws(Mismatch) -> Value {
@@ -29,7 +42,7 @@ extension TestContext {
         return value
     }
 
-    /// Expects `call` to get an error response with `status` and a message that contains `word`.
+    /// Expects `call` to get an error response with `status`, and warns if its message lacks `word`.
     @discardableResult
     func refused<Value>(
         _ status: Int, _ word: String = "", _ call: () async throws(Scheduler0Error) -> Value
@@ -39,24 +52,12 @@ extension TestContext {
         } catch {
             guard case .refused(let refusal) = error else { throw error }
             try expectEqual(refusal.status, status, "status", about: .status(status))
-            guard word.isEmpty || refusal.message.localizedLowercaseContains(word) else {
-                throw Mismatch(
-                    expected: "a message about \"\(word)\"", found: Self.shortened(refusal.message), about: .message)
-            }
+            expectWording(refusal.message, word)
             return refusal
         }
-        throw Mismatch(expected: "status \(status)", found: "the call succeeded", about: .status(status))
-    }
-
-    /// Describes a value without the `Optional(…)` wrapper.
-    private static func words(_ value: Any) -> String {
-        let mirror = Mirror(reflecting: value)
-        guard mirror.displayStyle == .optional else { return "\(value)" }
-        return mirror.children.first.map { "\($0.value)" } ?? "none"
-    }
-
-    private static func shortened(_ text: String) -> String {
-        text.count > 300 ? "\(text.prefix(300))…" : text
+        throw Mismatch(
+            expected: "status \(status)", found: "\(recorder.last?.exchange.status ?? 200)", about: .status(status),
+            formerFound: "the call succeeded")
     }
 }
 

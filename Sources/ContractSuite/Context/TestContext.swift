@@ -6,17 +6,11 @@ import Scheduler0Client
 import Synchronization
 import WireJSON
 
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
-
 /// Gives a scenario its clients, accounts and assertions.
 struct TestContext: Sendable {
     let scenario: String
     let recorder: Recorder
-    let callers: Callers
+    var callers: Callers
     let cleanup: Cleanup
     let options: SuiteOptions
     let progress: @Sendable (Check) -> Void
@@ -55,11 +49,11 @@ struct TestContext: Sendable {
             skip(name, operationID, because: SkipReason.noScope(scope))
             return nil
         }
-        let check = recorder.add(
-            Check(
-                name: name, scenario: scenario, operationID: operationID, outcome: .passed,
-                durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1)),
-            failure.map { Self.findings(seen, after: $0, operationID, recorder) } ?? seen.findings)
+        var check = Check(
+            name: name, scenario: scenario, operationID: operationID, outcome: .passed,
+            durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1))
+        let findings = failure.map { Self.findings(seen, after: $0, in: check, recorder) } ?? seen.findings
+        check = recorder.add(check, seen.warnings + findings)
         progress(check)
         if check.outcome == .failed, options.failsFast { throw Stop() }
         return value
@@ -73,57 +67,44 @@ struct TestContext: Sendable {
     /// Returns the findings of a check that threw `error`. If a gateway interfered, that is reported instead of the
     /// failed expectation.
     static func findings(
-        _ seen: Recorder.Seen, after error: any Error, _ operationID: String?, _ recorder: Recorder
+        _ seen: Recorder.Seen, after error: any Error, in check: Check, _ recorder: Recorder
     ) -> [Finding] {
         var findings = seen.findings
-        if findings.contains(where: { $0.fault != nil }) { return findings }
+        if seen.obstacle != nil || findings.contains(where: { $0.fault != nil }) { return findings }
         if let suspect = seen.suspect { return findings + [suspect] }
         let expectation: Finding.Expectation =
             switch error {
-            case let mismatch as Mismatch:
-                .init(expected: mismatch.expected, found: mismatch.found, about: mismatch.about)
+            case let mismatch as Mismatch: mismatch.expectation
             case let error as Scheduler0Error:
                 .init(expected: "the call to succeed", found: error.description, about: .success)
             default: .init(expected: "no error", found: "\(error)")
             }
         let last = (error as? Mismatch)?.source ?? recorder.last
-        if let index = findings.lastIndex(where: { $0.exchange == last?.exchange }) {
+        // A known deviation in the same response must not excuse the failed expectation.
+        let index = findings.lastIndex {
+            $0.exchange == last?.exchange && !recorder.isKnownDeviation($0, in: check.fullName)
+        }
+        if let index {
             findings[index].absorb(expectation)
         } else {
             findings.append(
                 Finding(
-                    operationID: last?.operationID ?? operationID, exchange: last?.exchange, expectation: expectation))
+                    operationID: last?.operationID ?? check.operationID, exchange: last?.exchange,
+                    expectation: expectation))
         }
         return findings
     }
 
     // MARK: - Data
 
+    /// An address on the server's own machine at which nothing can listen.
+    static let deadAddress = "127.0.0.1:0"
+    static let deadURL = "http://\(deadAddress)"
+
     /// Returns a name that no row of this run or an earlier one has, such as `jobs-19b2c3d4e5f-4f2a91c0`.
     func unique(_ prefix: String? = nil) -> String {
         let number = random.withLock { $0.next() & 0xFFFF_FFFF }
         return "\(prefix ?? scenario)-\(recorder.runMark)-\(String(number, radix: 16))"
-    }
-
-    /// Creates jobs and waits for their async task, up to the run's task timeout.
-    func made(by client: Scheduler0, _ jobs: [JobCreate]) async throws -> [Job] {
-        let task = try await client.waitForTask(submit(jobs, by: client), atMost: options.taskTimeout)
-        guard let made = try? JSONDecoder().decode([Job].self, from: Data(task.output.utf8)) else {
-            throw Mismatch(expected: "the jobs in the task's output", found: "\"\(task.output.prefix(200))\"")
-        }
-        return made
-    }
-
-    /// Posts jobs and returns their task's ID, from `Location` if the response body cannot be decoded.
-    func submit(_ jobs: [JobCreate], by client: Scheduler0) async throws -> String {
-        do throws(Scheduler0Error) {
-            return try await client.createJobs(jobs)
-        } catch {
-            let location = recorder.last?.exchange.responseHeaders["Location"]
-            guard case .undecodable(status: 202, _, _) = error, let id = location?.split(separator: "/").last
-            else { throw error }
-            return String(id)
-        }
     }
 
     /// The rows of consecutive pages. The SDK's sequences would hide a server's repeated rows.

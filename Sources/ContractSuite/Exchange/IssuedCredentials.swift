@@ -42,6 +42,17 @@ struct IssuedCredentials: Sendable {
         for (key, issued) in byKey where issued.id == id { byKey[key]?.state = state }
     }
 
+    /// The key with the secret that this run received for it.
+    func authentication(of key: String) -> Authentication? { byKey[key]?.secret.map { .key(key, secret: $0) } }
+
+    /// The oldest key of this run that may read in the account.
+    func reader(in account: String?) -> Authentication? {
+        let readers = byKey.filter {
+            String($1.account) == account && $1.state == "active" && $1.scopes.contains("read")
+        }
+        return readers.min { $0.value.id < $1.value.id }.flatMap { authentication(of: $0.key) }
+    }
+
     /// What each of the request's credential headers carries.
     func kinds(in headers: [HeaderField], _ target: SuiteTarget) -> [String: CredentialKind] {
         func kind(of key: String?) -> CredentialKind {

@@ -17,6 +17,9 @@ package enum RateLimit {
         let message = String(decoding: exchange.responseBody.bytes.prefix(500), as: UTF8.self)
         if message.contains("limit should be") || message.contains("monthly AI") { return true }
         guard exchange.responseHeaders["Retry-After"] == nil else { return false }
+        let usesAIQuota =
+            exchange.method == "POST" && ["/ai/", "/prompt", "/suggestions/"].contains { exchange.path.contains($0) }
+        if usesAIQuota, exchange.responseHeaders["X-RateLimit-Remaining"] == "0" { return true }
         return exchange.query.contains { $0.name == "limit" && !(1...100).contains(Int($0.value) ?? 1) }
     }
 

@@ -42,6 +42,7 @@ extension Recorder {
         }
         note(exchange, isDocumented: isDocumented)
         try await Self.pause(rest)
+        try await RowGuard(recorder: self, timeout: timeout).confirmRows(createdBy: request, response)
         return response
     }
 
@@ -54,14 +55,16 @@ extension Recorder {
 
     /// Sends a request at the run's pace, without retrying or recording it.
     func once(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
+        let permitted = try await RowGuard(recorder: self, timeout: timeout).permit(request)
         try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
-        return try await transmit(request, timeout)
+        return try await transmit(permitted, timeout)
     }
 
     /// Every request leaves through here, so that no created row is missed.
     private func transmit(
-        _ request: TransportRequest, _ timeout: Duration
+        _ permitted: PermittedRequest, _ timeout: Duration
     ) async throws(TransportError) -> TransportResponse {
+        let request = permitted.request
         var identified = request
         identified.headers.append(HeaderField("User-Agent", userAgent))
         var received: TransportResponse?
@@ -70,6 +73,9 @@ extension Recorder {
                 state.withLock { state in
                     state.created.note(request, received, operationID, mark: runMark)
                     state.credentials.note(request, received, operationID)
+                    if operationID == "restoreDatabase", !(400..<500).contains(received?.status ?? 0) {
+                        state.guarded.noteRestore()
+                    }
                 }
             }
         }
@@ -87,15 +93,16 @@ extension Recorder {
     }
 
     /// Sends a request with throttling and retries. `rest` is how long to wait before the next request.
-    private func send(
+    func send(
         _ request: TransportRequest, _ timeout: Duration, isRecorded: Bool
     ) async throws(TransportError) -> (response: TransportResponse, exchange: RecordedExchange, rest: Duration) {
+        let permitted = try await RowGuard(recorder: self, timeout: timeout).permit(request)
         while true {
             try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
             let started = ContinuousClock.now
             let response: TransportResponse
             do throws(TransportError) {
-                response = try await transmit(request, timeout)
+                response = try await transmit(permitted, timeout)
             } catch {
                 if isRecorded, error != .cancelled {
                     noteSilence(request, error, timeout, took: ContinuousClock.now - started)

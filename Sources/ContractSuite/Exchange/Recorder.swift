@@ -17,6 +17,10 @@ final class Recorder: Transport {
     /// What was seen since a check began.
     struct Seen: Sendable {
         var findings: [Finding] = []
+        /// The messages that are worded differently. They do not end the check.
+        var warnings: [Finding] = []
+        /// What has kept the check from going on. It is one of `findings`, and explains the check's error.
+        var obstacle: (finding: Finding, message: String)?
         /// A gateway's interference, which may explain a failed check even if the response was valid.
         var suspect: Finding?
         /// The scope for which a request got a 403, if the user's key is known to lack it.
@@ -41,6 +45,9 @@ final class Recorder: Transport {
         var refusals: [Finding] = []
         /// The reason why the run must end early, if there is one.
         var end: String?
+        /// Whether an async task has not ended in time, after which the suite waits for no other.
+        var hasStalledTask = false
+        var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()
         /// Other changes that could not be undone.
@@ -66,8 +73,11 @@ final class Recorder: Transport {
     let userAgent: String
     let wall: @Sendable () -> Instant
 
-    /// The `createdBy` of this run's credentials, by which they can be found if their IDs are lost.
-    var author: String { "contract suite \(runMark)" }
+    /// The start of the `createdBy` of every run's rows.
+    static let anyAuthor = "contract suite"
+
+    /// The `createdBy` of this run's rows.
+    var author: String { "\(Self.anyAuthor) \(runMark)" }
 
     init(
         document: OpenAPIDocument, source: JSON?, target: SuiteTarget, options: SuiteOptions,
@@ -113,6 +123,39 @@ final class Recorder: Transport {
     /// Reports the current check as skipped, for one that returns before its assertions.
     func skipCheck(because reason: String) { state.withLock { $0.seen.skipReason = reason } }
 
+    /// Gives the current check a finding about the latest exchange, and returns the error with which to end the check.
+    /// A report has one finding for each `cause`, however many checks it ends.
+    func obstruct(cause: String, _ message: String, advice: String, expectation: Finding.Expectation? = nil)
+        -> TransportError
+    {
+        var finding = Finding(.response, cause: cause, message: message, advice: advice, severity: .violation)
+        finding.expectation = expectation
+        finding.exchange = last?.exchange
+        finding.operationID = last?.operationID
+        state.withLock { state in
+            state.seen.findings.append(finding)
+            state.seen.obstacle = (finding, message)
+        }
+        return .unreachable(message)
+    }
+
+    /// For a check of what an update stores. Which row the update returns is the subject of another check.
+    func ignoreReturnedRow() {
+        state.withLock { state in
+            state.seen.findings.removeAll { finding in
+                guard case .requestedRow = finding.expectation?.subject else { return false }
+                return finding.exchange?.method == "PUT"
+            }
+        }
+    }
+
+    /// Whether a known deviation of the server explains this finding of the check `fullName`.
+    func isKnownDeviation(_ finding: Finding, in fullName: String) -> Bool {
+        var finding = finding
+        finding.checkName = fullName
+        return state.withLock { $0.report.knownDeviations }.contains { $0.explains(finding) }
+    }
+
     /// For a check of the default page, which must not pass because the suite filled in the defaults.
     func skipIfPagingWasAdded() {
         state.withLock { if $0.seen.addedPaging { $0.seen.skipReason = "the server requires limit and offset" } }
@@ -140,7 +183,11 @@ final class Recorder: Transport {
 
     // MARK: - Report
 
-    func add(_ check: Check, _ findings: [Finding]) -> Check { state.withLock { $0.report.add(check, findings) } }
+    func add(_ check: Check, _ findings: [Finding]) -> Check {
+        var check = check
+        if !findings.isEmpty { check.formerNames = FormerTitles.names(of: check) }
+        return state.withLock { $0.report.add(check, findings) }
+    }
 
     /// Adds what was found outside any check.
     func addRest() {

@@ -18,11 +18,11 @@ struct Session: Sendable {
         let removal = RowRemoval(recorder: recorder, timeout: options.timeout)
         do throws(CouldNotRun) {
             let value = try await work(server, server.client())
-            await removal.run()
+            await removal.run(searchesLists: true)
             recorder.addRest()
             return value
         } catch {
-            await removal.run()
+            await removal.run(searchesLists: true)
             throw CouldNotRun(([error.description] + leftovers).joined(separator: "; "))
         }
     }

@@ -60,7 +60,13 @@ package struct Suite: Sendable {
             report.notes += leftovers + others
             if Task.isCancelled { report.notes.append("interrupted: not all scenarios ran") }
             if target.hadLoginInURL { report.notes.append("the login in the base URL was ignored") }
+            if report.baseline?.hasAcceptedUnlisted == true {
+                report.notes.append(
+                    "the baseline names checks that have since been split, and so accepts violations that it does not "
+                        + "list; review them, and write it again with --write-baseline")
+            }
             if isWhole { report.noteWhatIsGone() }
+            report.whyRunsAreUnchecked = RunScenario.whyUnchecked(in: report)
         }
         return recorder.report
     }
@@ -106,6 +112,7 @@ package struct Suite: Sendable {
         _ setup: AccountSetup, _ client: Scheduler0, _ isAdmin: Bool, _ progress: @escaping @Sendable (Check) -> Void
     ) async throws(CouldNotRun) -> Callers? {
         let recorder = setup.recorder
+        let setupCheck = Check(name: "accounts and credentials can be made", scenario: "setup", outcome: .passed)
         var callers: Callers?
         var findings: [Finding] = []
         recorder.beginCheck()
@@ -118,10 +125,9 @@ package struct Suite: Sendable {
             if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
             let seen = recorder.endCheck()
             if Task.isCancelled { return nil }
-            findings = TestContext.findings(seen, after: error, nil, recorder)
+            findings = TestContext.findings(seen, after: error, in: setupCheck, recorder)
         }
-        let check = recorder.add(
-            Check(name: "accounts and credentials can be made", scenario: "setup", outcome: .passed), findings)
+        let check = recorder.add(setupCheck, findings)
         progress(check)
         return check.outcome == .failed && options.failsFast ? nil : callers
     }

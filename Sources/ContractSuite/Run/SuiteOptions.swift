@@ -12,10 +12,10 @@ package struct SuiteOptions: Sendable {
     package var except: [String] = []
     /// Ends after the first check that fails.
     package var failsFast = false
-    /// The longest one exchange may take.
+    /// The longest wait for a response, for an async task, or for a run that is due.
     package var timeout = Duration.seconds(60)
-    /// The longest an async task may take.
-    package var taskTimeout = Duration.seconds(60)
+    /// Receives the webhooks of the scenario `webhooks`, which is skipped without it.
+    package var inbox: WebhookInbox?
     /// The maximum number of requests per second, or nil for no limit.
     package var rate: Double?
     /// The random seed for the order of the scenarios and for their test data.
@@ -36,6 +36,11 @@ package struct SuiteOptions: Sendable {
     package var quirks: [String: Bool] = [:]
 
     package init() {}
+
+    /// Whether `only` and `except` select the scenario with this name.
+    package func selects(_ scenario: String) -> Bool {
+        (only.isEmpty || only.contains(where: scenario.hasPrefix)) && !except.contains(where: scenario.hasPrefix)
+    }
 
     /// Whether every scenario is selected. Only such a run can tell that a response or a violation never occurs.
     var isWhole: Bool { only.isEmpty && except.isEmpty }

@@ -23,12 +23,17 @@ enum AISettingsScenario {
             try await settings(path, title, test)
         }
         try await typed(test)
+        // A key cannot be removed, and the checks above need a provider without one.
+        guard let other = test.callers.other else { return }
+        var elsewhere = test
+        elsewhere.callers.home = other
+        try await UpdatedFields.aiSettings(elsewhere).check()
     }
 
     private static func settings(_ path: String, _ title: String, _ test: TestContext) async throws(Stop) {
         let operation = path == "/ai/settings" ? "updateAISettings" : "updateAccountAISettings"
         for key in ["openai_api_key", "openaiApiKey"] {
-            try await test.check("a key is kept and masked (\(title) path, \(key))", operation) {
+            try await test.check("a key is stored and masked (\(title) path, \(key))", operation) {
                 let secret = test.unique("sk-suite")
                 test.recorder.keepSecret(secret, "an AI key, shown")
                 let body: JSON = .object(
@@ -60,7 +65,9 @@ enum AISettingsScenario {
 
     private static func typed(_ test: TestContext) async throws(Stop) {
         let client = test.client
-        try await test.check("what is not named stays, but for the models and the region", "updateAISettings") {
+        try await test.check(
+            "an update keeps omitted keys, and clears omitted models and the region", "updateAISettings"
+        ) {
             _ = try await client.updateAISettings(
                 AISettingsUpdate(
                     activeModels: [

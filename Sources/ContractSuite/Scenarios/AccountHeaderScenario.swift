@@ -22,7 +22,7 @@ enum AccountHeaderScenario {
                     let caller = RawCaller.headers(
                         headers + [value.map { HeaderField("X-Account-ID", $0) }].compactMap(\.self))
                     let answer = try await test.raw(
-                        operation.method, operation.path(), operation.takesBody ? [:] : nil, as: caller)
+                        operation.method, operation.path(), operation.invalidBody, as: caller)
                     try test.expect(answer, status: 400, word)
                 }
             }

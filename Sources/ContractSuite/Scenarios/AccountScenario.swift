@@ -16,13 +16,13 @@ enum AccountScenario {
         let isNew = test.callers.mayHarm || !accounts.areFromBefore
         guard let id = try await account(isNew, accounts, test) else { return }
         let name = SuiteAccounts.Purpose.balances.name
-        try await test.check("it can be read back", "getAccount") {
+        try await test.check("an account can be read back", "getAccount") {
             let read = try await admin.getAccount(id)
             try test.expectEqual(read.id, id, "id")
             try test.expectEqual(read.name, name, "name")
             _ = try test.require(read.dateCreated, "dateCreated")
         }
-        try await test.check("it can be renamed", "updateAccount") {
+        try await test.check("an account can be renamed", "updateAccount") {
             // The name must be restored, because the next run finds the account by it.
             test.cleanup.add("the changed name of account \(id)") { _ = try await admin.updateAccount(id, name: name) }
             let changed = try await admin.updateAccount(id, name: name + " renamed")
@@ -51,7 +51,7 @@ enum AccountScenario {
     ) async throws(Stop) -> Int64? {
         guard isNew else {
             test.skip("an account can be made", "createAccount", because: SkipReason.leavesAccount)
-            return try await test.check("the account of an earlier run", "getAccount") {
+            return try await test.check("the account of an earlier run can be used again", "getAccount") {
                 try await accounts.account(for: .balances)
             }
         }

@@ -16,7 +16,7 @@ enum ActingAsScenario {
         try await test.check("the credential's scopes bind the operator", "createProject") {
             try await test.refused(403, "write") { () throws(Scheduler0Error) in
                 try await acting.createProject(
-                    ProjectCreate(name: test.unique(), description: "no", createdBy: "contract suite"))
+                    ProjectCreate(name: test.unique(), description: "no", createdBy: test.author))
             }
         }
         let headers = RawCaller.client(acting).headers.filter { $0.name != "X-Account-ID" }
@@ -46,7 +46,7 @@ enum ActingAsScenario {
                 by: .operatorActing(as: made.apiKey, username: login.username, password: login.password))
             try await test.refused(401, "archived") { () throws(Scheduler0Error) in try await archived.listProjects() }
         }
-        try await test.check("X-Act-As-API-Key without the operator's login is nothing", "listProjects") {
+        try await test.check("X-Act-As-API-Key is refused without the operator's login", "listProjects") {
             let caller = RawCaller.headers([
                 HeaderField("X-Act-As-API-Key", reader.key), HeaderField("X-Account-ID", "\(test.home.account)"),
             ])

@@ -10,7 +10,7 @@ enum AuthenticationScenario {
         for operation in test.refusableOperations where operation.documents(401) {
             try await test.check("\(operation.id) needs a credential", operation.id) {
                 let answer = try await test.raw(
-                    operation.method, operation.path(), operation.takesBody ? [:] : nil, as: .nobody)
+                    operation.method, operation.path(), operation.invalidBody, as: .nobody)
                 try test.expect(answer, status: 401, "unauthorized")
             }
         }
@@ -95,7 +95,7 @@ enum AuthenticationScenario {
             let wrong = client.authenticated(by: .operator(username: login.username, password: login.password + "x"))
             try await test.refused(401) { () throws(Scheduler0Error) in try await wrong.listProjects() }
         }
-        try await test.check("a wrong key beside the operator's login does no harm", "listProjects") {
+        try await test.check("a wrong key beside the operator's login is ignored", "listProjects") {
             let headers =
                 RawCaller.client(client).headers + [HeaderField("X-API-Key", "no"), HeaderField("X-Secret-Key", "no")]
             try test.expect(try await test.raw("GET", "/projects", as: .headers(headers)), status: 200)

@@ -6,7 +6,7 @@ import WireJSON
 enum BackupScenario {
     static let scenario = Scenario("backups", "backup, restore and their progress") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("backups are made", because: SkipReason.noAdmin) }
-        try await test.check("there is always a progress to tell", "getBackupRestoreProgress") {
+        try await test.check("the progress of backups can always be read", "getBackupRestoreProgress") {
             _ = try await admin.getBackupRestoreProgress()
         }
         guard test.callers.mayHarm else {
@@ -15,18 +15,20 @@ enum BackupScenario {
         // A task without account header belongs to the system account.
         // The real server accepts a key only with the header of its own account.
         let system = test.callers.login == nil ? admin : admin.authenticated(by: admin.authentication, account: 1)
-        let path = try await test.check("a backup is made by a task", "backupDatabase") {
+        let caller = test.callers.login == nil ? "an admin key" : "the operator"
+        let path = try await test.check("\(caller) can make a backup and read its task", "backupDatabase") {
+            try test.requireTasks()
             let ticket = try await system.backupDatabase()
-            let task = try await system.waitForTask(ticket.requestID, atMost: test.options.taskTimeout)
+            let task = try await test.finishedTask(ticket.requestID, by: system)
             try test.expectEqual(task.requestID, ticket.requestID, "requestId")
             let progress = try await system.getBackupRestoreProgress()
             try test.expectEqual(progress.progress, 100, "progress")
             try test.expect(!progress.backupPath.isEmpty, "the path of the backup")
             return progress.backupPath
         }
-        try await test.check("a backup goes to a file", "backupDatabaseToFile") {
+        try await test.check("\(caller) can back up to a named file", "backupDatabaseToFile") {
             let ticket = try await system.backupDatabaseToFile("contract-suite.db")
-            _ = try await system.waitForTask(ticket.requestID, atMost: test.options.taskTimeout)
+            try await test.finishedTask(ticket.requestID, by: system)
         }
         for (operation, url, field) in [
             ("backupDatabaseToFile", "/cluster/backup-to-file", "destPath"),
@@ -42,15 +44,15 @@ enum BackupScenario {
         }
         guard let path else { return }
         try await test.check(
-            "a backup is restored: what came after it is gone, what was before is back", "restoreDatabase"
+            "a restore brings back the rows of the backup, and no later ones", "restoreDatabase"
         ) {
             let before = try await test.client.createProject(
-                ProjectCreate(name: test.unique(), description: "before", createdBy: "contract suite"))
+                ProjectCreate(name: test.unique(), description: "before", createdBy: test.author))
             let backup = try await system.backupDatabase()
-            _ = try await system.waitForTask(backup.requestID, atMost: test.options.taskTimeout)
+            try await test.finishedTask(backup.requestID, by: system)
             let file = try await system.getBackupRestoreProgress().backupPath
             let after = try await test.client.createProject(
-                ProjectCreate(name: test.unique(), description: "after", createdBy: "contract suite"))
+                ProjectCreate(name: test.unique(), description: "after", createdBy: test.author))
             let ticket = try await system.restoreDatabase(from: file.isEmpty ? path : file)
             _ = try? await system.waitForTask(ticket.requestID, atMost: .seconds(10))
             _ = try await test.client.getProject(before.id)

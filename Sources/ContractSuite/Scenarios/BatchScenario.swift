@@ -6,7 +6,9 @@ import WireJSON
 enum BatchScenario {
     static let scenario = Scenario("batches", "many jobs at once: all or none") { test async throws(Stop) in
         let client = test.client
-        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })
+        guard
+            let fixture = try await test.check(
+                "a project and a local executor can be created", nil, { try await JobFixture(test) })
         else {
             return
         }
@@ -23,11 +25,11 @@ enum BatchScenario {
         for (title, jobs, word) in [
             ("no job", [], "0"), ("101 jobs", (0..<101).map { _ in fixture.job() }, "101"),
         ] {
-            try await test.check("\(title) are refused", "createJobs") {
+            try await test.check("a batch with \(title) is refused", "createJobs") {
                 try await test.refused(400, word) { () throws(Scheduler0Error) in try await client.createJobs(jobs) }
             }
         }
-        try await test.check("one bad job, and none is made", "createJobs") {
+        try await test.check("a batch with one invalid job creates no job", "createJobs") {
             let before = try await client.listJobs(.init(limit: 1), projectID: fixture.project).total
             var jobs = (0..<5).map { _ in fixture.job() }
             jobs[4].spec = "every now and then"
@@ -35,18 +37,20 @@ enum BatchScenario {
                 try await client.createJobs(jobs)
             }
             jobs[4] = fixture.job()
-            jobs[2].projectID = 999_999_999
+            jobs[2].projectID = RowID.unknown
             try await test.refused(400, "999999999") { () throws(Scheduler0Error) in try await client.createJobs(jobs)
             }
             let after = try await client.listJobs(.init(limit: 1), projectID: fixture.project).total
             try test.expectEqual(after, before, "as many jobs as before:")
         }
-        try await test.check("a job that is no list is refused", "createJobs") {
-            try test.expect(try await test.raw("POST", "/jobs", ["projectId": 1]), status: 422, "unmarshal object")
+        try await test.check("a job outside a list is refused", "createJobs") {
+            try test.expect(
+                try await test.raw("POST", "/jobs", ["projectId": .int(fixture.project)]), status: 422,
+                "unmarshal object")
         }
-        try await test.check("another account's task is not to be seen", "getAsyncTask") {
-            let requestID = try await client.createJobs([fixture.job()])
-            _ = try await client.waitForTask(requestID, atMost: test.options.taskTimeout)
+        try await test.check("another account's task cannot be read", "getAsyncTask") {
+            let requestID = try await test.submit([fixture.job()], by: client)
+            try await test.finishedTask(requestID, by: client)
             guard let other = test.callers.other else {
                 return test.recorder.skipCheck(because: SkipReason.noOwnAccount)
             }

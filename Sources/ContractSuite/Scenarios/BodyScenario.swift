@@ -8,6 +8,7 @@ import WireJSON
 enum BodyScenario {
     static let scenario = Scenario("bodies", "missing, malformed and wrongly typed request bodies") {
         test async throws(Stop) in
+        if !test.callers.ownsHome { await keepAISettings(test) }
         for operation in test.document.operations {
             guard let body = operation.requestBody else { continue }
             guard operation.scope != .admin || test.callers.admin != nil else {
@@ -16,6 +17,10 @@ enum BodyScenario {
             }
             guard mayTry(operation, test) else {
                 test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.harmful)
+                continue
+            }
+            guard test.callers.ownsHome || !operation.pathTemplate.hasPrefix("/accounts/") else {
+                test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.noOwnAccount)
                 continue
             }
             let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
@@ -42,6 +47,29 @@ enum BodyScenario {
         try await syntax(test)
     }
 
+    /// AI settings have no ID, so a broken body cannot be sent to others than the user's. If the server accepts one,
+    /// it clears the models and the region, which this puts back.
+    private static func keepAISettings(_ test: TestContext) async {
+        let reader = RowReader(
+            recorder: test.recorder, account: String(test.home.account), timeout: test.options.timeout)
+        for operation in test.document.operations where operation.updatesAISettings {
+            @Sendable func read() async -> JSON? {
+                guard let response = await reader.get(operation.pathTemplate), response.status == 200 else {
+                    return nil
+                }
+                return [
+                    "active_models": response.data.field("active_models"),
+                    "bedrock_region": response.data.field("bedrock_region"),
+                ]
+            }
+            guard let before = await read() else { continue }
+            return test.cleanup.add("changed AI settings, which were \(before.text)") {
+                guard let after = await read(), after != before else { return }
+                try test.expect(try await test.raw("PUT", operation.pathTemplate, before), status: 200)
+            }
+        }
+    }
+
     private static func mayTry(_ operation: Operation, _ test: TestContext) -> Bool {
         test.callers.mayHarm || !operation.isHarmful
     }
@@ -61,7 +89,7 @@ enum BodyScenario {
                 "POST", "/projects",
                 [
                     "name": .string(test.unique()), "description": "with more than it needs",
-                    "createdBy": "contract suite", "colour": "green", "nested": [1, 2, ["a": nil]],
+                    "createdBy": .string(test.author), "colour": "green", "nested": [1, 2, ["a": nil]],
                 ])
             try test.expect(answer, status: 201)
             let id = try test.require(answer.data["id"]?.intValue, "an id")

@@ -8,8 +8,8 @@ enum BrowserScenario {
     static let scenario = Scenario("browsers", "CORS headers") { test async throws(Stop) in
         let origin = HeaderField("Origin", "https://app.example")
         for (name, path, caller) in [
-            ("a page may read an answer", "/projects", RawCaller.client(test.client)),
-            ("a page may read a refusal", "/projects", .nobody),
+            ("a successful response allows other origins", "/projects", RawCaller.client(test.client)),
+            ("an error response allows other origins", "/projects", .nobody),
         ] {
             try await test.check(name, "listProjects") {
                 let answer = try await test.raw("GET", path, as: .headers(caller.headers + [origin]))

@@ -17,7 +17,7 @@ enum ClusterScenario {
                 })
         else { return }
         for operation in test.document.operations where operation.pathTemplate.hasPrefix("/cluster/dump/") {
-            try await test.check("\(operation.id) answers", operation.id) {
+            try await test.check("\(operation.id) returns 200", operation.id) {
                 try test.expect(
                     try await test.raw("GET", operation.pathTemplate, as: .client(admin)), status: 200)
             }
@@ -32,36 +32,38 @@ enum ClusterScenario {
 
     private static func nodesComeAndGo(_ first: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
         try await test.check("a node joins", "addNode") {
-            let status = try await admin.addNode(77, nodeAddress: "127.0.0.1:9", clientAddress: "http://127.0.0.1:9")
-                .status
-            try test.expectEqual(status, "node added", "status")
+            let status = try await admin.addNode(
+                77, nodeAddress: TestContext.deadAddress, clientAddress: TestContext.deadURL
+            )
+            .status
+            test.expectWording(status, "node added")
         }
         try await test.check("a node is promoted", "promoteNode") {
-            try test.expectEqual(try await admin.promoteNode(first).status, "node promoted to voter", "status")
+            test.expectWording(try await admin.promoteNode(first).status, "node promoted to voter")
         }
         try await test.check("a node is demoted", "demoteNode") {
-            try test.expectEqual(try await admin.demoteNode(first).status, "node demoted to non-voter", "status")
+            test.expectWording(try await admin.demoteNode(first).status, "node demoted to non-voter")
         }
         try await test.check("a node leaves", "removeNode") {
-            try test.expectEqual(try await admin.removeNode(first).status, "node removed", "status")
+            test.expectWording(try await admin.removeNode(first).status, "node removed")
         }
     }
 
     private static func leadership(_ first: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
         try await test.check("leadership is transferred", "transferLeadership") {
-            try test.expectEqual(try await admin.transferLeadership().status, "leadership transferred", "status")
+            test.expectWording(try await admin.transferLeadership().status, "leadership transferred")
         }
         try await test.check("a rebuild is forced from the seed node", "forceRebuild") {
-            try test.expectEqual(try await admin.forceRebuild(seedNodeID: first).status, "rebuild initiated", "status")
+            test.expectWording(try await admin.forceRebuild(seedNodeID: first).status, "rebuild initiated")
         }
         try await test.check("a node removes itself", "removeSelf") {
-            try test.expectEqual(try await admin.removeSelf().status, "removed", "status")
+            test.expectWording(try await admin.removeSelf().status, "removed")
         }
         try await test.check("a node adds itself", "addSelf") {
-            try test.expectEqual(try await admin.addSelf().status, "added", "status")
+            test.expectWording(try await admin.addSelf().status, "added")
         }
         try await test.check("raft is reset", "resetRaft") {
-            try test.expectEqual(try await admin.resetRaft().status, "raft reset", "status")
+            test.expectWording(try await admin.resetRaft().status, "raft reset")
         }
     }
 
@@ -71,7 +73,9 @@ enum ClusterScenario {
             ("promoteNode", "/cluster/promote-node"), ("demoteNode", "/cluster/demote-node"),
         ] {
             // `addNode` checks for the addresses before it parses the ID, so they must be present.
-            let others = operation == "addNode" ? "&nodeAddress=127.0.0.1:9&clientAddress=http://127.0.0.1:9" : ""
+            let others =
+                operation == "addNode"
+                ? "&nodeAddress=\(TestContext.deadAddress)&clientAddress=\(TestContext.deadURL)" : ""
             for query in ["?nodeId=", "?nodeId=abc"] {
                 try await test.check("\(path)\(query) is refused", operation) {
                     try test.expect(
@@ -85,7 +89,7 @@ enum ClusterScenario {
             }
         }
         for query in ["?nodeId=78", "?nodeId=78&nodeAddress=a"] {
-            try await test.check("/cluster/add-node\(query) lacks an address", "addNode") {
+            try await test.check("/cluster/add-node\(query) is refused for its missing address", "addNode") {
                 try test.expect(
                     try await test.raw("POST", "/cluster/add-node\(query)", as: .client(admin)), status: 400, "Address"
                 )

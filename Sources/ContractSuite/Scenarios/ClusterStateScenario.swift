@@ -43,7 +43,7 @@ enum ClusterStateScenario {
             if state.status == 500, operation.method == "GET" { continue }
             try await test.check("\(operation.id) answers \(state.status) when \(state.state)", operation.id) {
                 let answer = try await test.raw(
-                    operation.method, operation.path(), operation.takesBody ? [:] : nil, as: caller)
+                    operation.method, operation.path(), operation.invalidBody, as: caller)
                 try test.expect(answer, status: state.status)
             }
         }

@@ -20,7 +20,9 @@ enum ConsistencyScenario {
     {
         test async throws(Stop) in
         for kind in [projects(test), credentials(test), executors(test)] { try await check(kind, test) }
-        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })
+        guard
+            let fixture = try await test.check(
+                "a project and a local executor can be created", nil, { try await JobFixture(test) })
         else { return }
         try await check(jobs(fixture, test), test)
     }
@@ -42,7 +44,7 @@ enum ConsistencyScenario {
         Kind(name: "Executor", update: ["webhookMethod": "PUT", "type": "webhook_url", "modifiedBy": "changer"]) {
             let executor = ExecutorCreate(
                 name: test.unique(), type: .webhookURL, createdBy: test.author,
-                webhookURL: "http://127.0.0.1:9/\(test.unique())", webhookMethod: "POST")
+                webhookURL: "\(TestContext.deadURL)/\(test.unique())", webhookMethod: "POST")
             return try await test.client.createExecutor(executor).id
         }
     }
@@ -82,10 +84,11 @@ enum ConsistencyScenario {
             try test.expect(try await test.raw("GET", "/\(kind.collection)/\(id)"), status: 200).data
         }
         let (operation, change) = ("update\(kind.name)", kind.update.members[0])
-        let result = try await test.check("\(operation) changes the named row only", operation) {
+        let result = try await test.check("\(operation) changes only the named row", operation) {
             let (before, otherBefore) = try await (read(id), read(other))
             let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
             try test.expect(response, status: 200)
+            test.recorder.ignoreReturnedRow()
             let row = try await listed(id, kind, test)
             let list = test.recorder.last
             let after = try await read(id)
@@ -104,9 +107,11 @@ enum ConsistencyScenario {
             guard found != change.value.text else { return }
             throw Mismatch(expected: "the list to show an update", found: "\(change.key) \(found)", source: result.list)
         }
-        // ``Ownership`` has already reported a response with the wrong ID.
-        guard result.response.data["id"]?.intValue == id else { return }
         try await test.check("\(operation) returns the updated row", operation) {
+            let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
+            // ``Ownership`` reports a response with the wrong ID.
+            guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
+            // The first update's response is compared, because it must not be the row as it was before.
             try compare(
                 result.response.data, result.after, "the response to be the updated row", result.response.source,
                 except: ["dateModified"])
@@ -118,7 +123,8 @@ enum ConsistencyScenario {
         return try test.expect(response, status: 200).data[kind.collection]?.arrayValue?.first { $0["id"] == .int(id) }
     }
 
-    private static func compare(
+    /// Expects `found` to have every field of `row`.
+    static func compare(
         _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
     ) throws(Mismatch) {
         let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }

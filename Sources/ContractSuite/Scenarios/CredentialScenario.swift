@@ -9,6 +9,7 @@ enum CredentialScenario {
         test async throws(Stop) in
         try await life(test)
         try await rules(test)
+        try await UpdatedFields.credentials(test).check()
     }
 
     private static func create(_ test: TestContext, _ scopes: [Scope], seconds: Int64? = nil) async throws -> Credential
@@ -35,7 +36,7 @@ enum CredentialScenario {
             return made
         }
         guard let made else { return }
-        try await test.check("it can be read back, without its secret", "getCredential") {
+        try await test.check("a credential can be read back, without its secret", "getCredential") {
             let read = try await client.getCredential(made.id)
             try test.expectEqual(read.apiKey, made.apiKey, "the key")
             try test.expectEqual(read.scopes, made.scopes, "the scopes")
@@ -43,19 +44,19 @@ enum CredentialScenario {
             try test.expectEqual(read.expiresAt, made.expiresAt, "expiresAt")
             try test.expect(read.secret == nil, "no secret")
         }
-        try await test.check("it is in the list, without its secret", "listCredentials") {
+        try await test.check("a new credential is listed, without its secret", "listCredentials") {
             let page = try await client.listCredentials(.init(limit: 100, orderBy: .id, direction: .descending))
             let row = try test.require(page.items.first { $0.id == made.id }, "credential \(made.id) in the list")
             try test.expect(row.secret == nil, "no secret")
         }
-        try await test.check("it opens what its scopes allow", "listProjects") {
+        try await test.check("a new credential has its scopes and no others", "listProjects") {
             let caller = client.authenticated(by: .key(made.apiKey, secret: made.secret ?? ""))
             _ = try await caller.listProjects()
             try await test.refused(403, "write") { () throws(Scheduler0Error) in
-                try await caller.deleteProject(999_999_999, deletedBy: "nobody")
+                try await caller.deleteProject(RowID.unknown, deletedBy: "nobody")
             }
         }
-        try await test.check("archiving takes it from the list, un-archiving brings it back", "updateCredential") {
+        try await test.check("a credential is listed only while it is not archived", "updateCredential") {
             let archived = try await client.updateCredential(
                 made.id, .init(modifiedBy: "contract suite", archived: true))
             try test.expectEqual(archived.archived, true, "archived")
@@ -65,24 +66,22 @@ enum CredentialScenario {
             try test.expectEqual(back.archived, false, "archived")
             try test.expect(try await listed(made.id, test), "credential \(made.id) in the list")
         }
-        try await test.check("archive says who did it", "archiveCredential") {
+        try await test.check("archiving a credential stores archivedBy", "archiveCredential") {
             try await client.archiveCredential(made.id, archivedBy: "archivist")
             let read = try await client.getCredential(made.id)
             try test.expectEqual(read.archived, true, "archived")
             try test.expectEqual(read.archivedBy, "archivist", "archivedBy")
         }
-        try await test.check("deleted, it is gone", "deleteCredential") {
+        try await DeletionChecks(RowID(collection: "credentials", id: made.id), test).run {
+            () throws(Scheduler0Error) in
             try await client.deleteCredential(made.id, deletedBy: "contract suite")
-            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getCredential(made.id) }
-            try await test.refused(404) { () throws(Scheduler0Error) in
-                try await client.deleteCredential(made.id, deletedBy: "contract suite")
-            }
-            try test.expect(try await !listed(made.id, test), "credential \(made.id) not in the list")
         }
     }
 
     private static func listed(_ id: Int64, _ test: TestContext) async throws -> Bool {
-        try await test.client.listCredentials(.init(limit: 100)).items.contains { $0.id == id }
+        try await test.client.listCredentials(.init(limit: 100, orderBy: .id, direction: .descending)).items.contains {
+            $0.id == id
+        }
     }
 
     private static func rules(_ test: TestContext) async throws(Stop) {
@@ -101,7 +100,9 @@ enum CredentialScenario {
             try test.expect(try await test.raw("POST", "/credentials", body), status: 422, "scopes")
         }
         for (asked, given) in [(1, 300), (3600, 3600), (99_999_999, 90 * 86_400)] as [(Int64, Int64)] {
-            try await test.check("a life of \(asked) s is one of \(given) s", "createCredential") {
+            try await test.check(
+                "a credential with expiresInSeconds \(asked) expires after \(given) s", "createCredential"
+            ) {
                 let made = try await create(test, [.read], seconds: asked)
                 let created = try test.require(made.dateCreated?.instant, "dateCreated")
                 let expires = try test.require(made.expiresAt?.instant, "expiresAt")
@@ -114,7 +115,7 @@ enum CredentialScenario {
     private static func changes(_ test: TestContext) async throws(Stop) {
         guard
             let made = try await test.check(
-                "a credential to change", "createCredential", { try await create(test, [.read]) })
+                "a credential with one scope can be created", "createCredential", { try await create(test, [.read]) })
         else { return }
         for (name, body, word) in [
             ("without modifiedBy", ["archived": true], "modifiedBy"),
@@ -132,7 +133,7 @@ enum CredentialScenario {
                 try test.expect(try await test.raw(method, path, [:]), status: 400, word)
             }
         }
-        try await test.check("refusals have changed nothing", "getCredential") {
+        try await test.check("a refused request does not change the credential", "getCredential") {
             let read = try await test.client.getCredential(made.id)
             try test.expectEqual(read.archived, false, "archived")
             try test.expectEqual(read.apiKey, made.apiKey, "the key")

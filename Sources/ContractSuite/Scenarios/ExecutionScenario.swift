@@ -9,20 +9,25 @@ enum ExecutionScenario {
     static let scenario = Scenario("executions", "the execution log, its filters and totals") {
         test async throws(Stop) in
         let client = test.client
-        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) }),
-            let job = try await test.check("a job with a log", "createJobs", { try await logged(fixture, test) })
+        guard
+            let fixture = try await test.check(
+                "a project and a local executor can be created", nil, { try await JobFixture(test) }),
+            let job = try await test.check(
+                "reported runs reach the log", "createJobs", { try await logged(fixture, test) })
         else { return }
         try await filters(job, fixture, test)
         try await order(job, test)
         try await refusals(test)
         try await analytics(job, test)
-        try await test.check("totals are the account's own", "getExecutionTotals") {
-            let totals = try await client.getExecutionTotals()
-            try test.expectEqual(totals.accountID, test.home.account, "the account")
-            let failed = try await client.listExecutions(.init(limit: 0, state: .failed))
-            try test.expectEqual(totals.failed, failed.total, "failures as the log has them:")
+        try await test.check("the totals agree with the account's log", "getExecutionTotals") {
+            try await test.despiteOtherRuns {
+                let totals = try await client.getExecutionTotals()
+                try test.expectEqual(totals.accountID, test.home.account, "the account")
+                let failed = try await client.listExecutions(.init(limit: 0, state: .failed))
+                try test.expectEqual(totals.failed, failed.total, "failures as the log has them:")
+            }
         }
-        try await cleanUp(test)
+        try await cleanUp(job, test)
     }
 
     private static let rowCount = 7
@@ -30,32 +35,49 @@ enum ExecutionScenario {
     private static func logged(_ fixture: JobFixture, _ test: TestContext) async throws -> Int64 {
         let made = try await test.made(by: test.client, [fixture.job()])
         let job = try test.require(made.first?.id, "a job")
+        // A row in state 0 is not counted against the quota.
+        let states: [ExecutionState] = test.callers.maySpendExecutions ? [.failed, .success, .success] : [.scheduled]
         let rows = (0..<rowCount).map { index in
             LocalExecutionReport(
-                jobID: job, uniqueID: "suite-\(index)", state: index % 3 == 0 ? .failed : .success,
+                jobID: job, uniqueID: "suite-\(index)", state: states[index % states.count],
                 lastExecutionTime: Timestamp(text: "2026-03-0\((index * 3) % rowCount + 1)T09:00:00Z"),
                 nextExecutionTime: Timestamp(text: "2026-04-0\((index * 5) % rowCount + 1)T09:00:00Z"),
                 executionVersion: Int64(index + 1), jobQueueVersion: 0)
         }
-        let log = ExecutionQuery(limit: 100, jobID: job)
-        let before = try await test.client.listExecutions(log).total
+        // Without a row of another job and project, a filter that does nothing would pass.
+        let other = try await JobFixture(test)
+        let otherJob = try test.require(try await test.made(by: test.client, [other.job()]).first?.id, "a job")
+        var otherRow = rows[0]
+        otherRow.jobID = otherJob
+        otherRow.uniqueID = "other"
+        otherRow.state = .scheduled
+        _ = try await test.client.reportLocalExecutions(other.executor, [otherRow])
         try test.expectEqual(
             try await test.client.reportLocalExecutions(fixture.executor, rows).committed, Int64(rowCount), "committed")
-        // This repeats the earlier query, so a stale log would return the earlier total.
-        try test.expectEqual(
-            try await test.client.listExecutions(log).total, before + Int64(rowCount), "rows right after the report:")
+        let count = try await test.poll {
+            try await test.client.listExecutions(.init(limit: 100, jobID: job)).items.count {
+                $0.jobID == job && $0.uniqueID.hasPrefix("suite-")
+            }
+        } until: {
+            $0 >= rowCount
+        }
+        guard count == rowCount else {
+            throw Mismatch(
+                expected: "\(rowCount) reported rows in the log", found: "\(count)",
+                formerExpected: "rows right after the report: \(rowCount)")
+        }
         return job
     }
 
     private static func filters(_ job: Int64, _ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
         let client = test.client
-        try await test.check("filters leave what they name", "listExecutions") {
+        try await test.check("the log can be filtered by job, project and state", "listExecutions") {
             let all = try await client.listExecutions(.init(limit: 100, jobID: job))
             let reported = all.items.filter { $0.uniqueID.hasPrefix("suite-") }
             try test.expectEqual(reported.count, rowCount, "reported rows:")
             try test.expectEqual(
                 reported.map(\.executionVersion).sorted(), (1...Int64(rowCount)).map(\.self), "their versions:")
-            for state in [ExecutionState.success, .failed] {
+            for state in [ExecutionState.success, .failed, .scheduled] {
                 let some = try await client.listExecutions(.init(limit: 100, jobID: job, state: state))
                 try test.expect(some.items.allSatisfy { $0.state == state }, "rows of state \(state) only")
                 try test.expectEqual(
@@ -63,13 +85,15 @@ enum ExecutionScenario {
             }
             let project = try await client.listExecutions(.init(limit: 100, projectID: fixture.project))
             try test.expectEqual(project.total, all.total, "rows of the project:")
-            let other = try await client.listExecutions(.init(limit: 100, jobID: 999_999_999))
+            let other = try await client.listExecutions(.init(limit: 100, jobID: RowID.unknown))
             try test.expectEqual(other.total, 0, "rows of a job that does not exist:")
         }
-        try await test.check("0 is no filter", "listExecutions") {
-            let all = try await client.listExecutions(.init(limit: 1))
-            let zero = try await client.listExecutions(.init(limit: 1, projectID: 0, jobID: 0))
-            try test.expectEqual(zero.total, all.total, "the total of the whole log:")
+        try await test.check("a jobId or projectId of 0 does not filter the log", "listExecutions") {
+            try await test.despiteOtherRuns {
+                let all = try await client.listExecutions(.init(limit: 1))
+                let zero = try await client.listExecutions(.init(limit: 1, projectID: 0, jobID: 0))
+                try test.expectEqual(zero.total, all.total, "the total of the whole log:")
+            }
         }
         try await test.check("dates bound the log, both ends included", "listExecutions") {
             let row = try test.require(
@@ -84,19 +108,23 @@ enum ExecutionScenario {
             try test.expectEqual(future.total, 0, "rows after 2999:")
         }
         try await test.check("pages make up the log", "listExecutions") {
-            let all = try await client.listExecutions(.init(limit: 100, jobID: job))
+            // Rows of one report can have the same dateCreated, and then no fixed order.
+            let all = try await client.listExecutions(.init(limit: 100, jobID: job, orderBy: .nextExecutionDateTime))
             let ids = try await test.rowsOfAllPages {
-                try await client.listExecutions(.init(limit: 3, offset: $0, jobID: job))
+                try await client.listExecutions(
+                    .init(limit: 3, offset: $0, jobID: job, orderBy: .nextExecutionDateTime))
             }.map(\.id)
             try test.expectEqual(ids, all.items.map(\.id), "all rows, each once, in order:")
             let none = try await client.listExecutions(.init(limit: 3, offset: 1000, jobID: job))
             try test.expectEqual(none.items.count, 0, "rows beyond the end:")
             try test.expectEqual(none.total, all.total, "the total all the same:")
         }
-        try await test.check("without limit there are 10 rows a page", "listExecutions") {
+        try await test.check("without limit a page of the log has 10 rows", "listExecutions") {
             let page = try await client.listExecutions()
             try test.expectEqual(page.limit, 10, "limit")
-            try test.expectEqual(page.offset, 0, "offset")
+        }
+        try await test.check("without offset the log starts at its first row", "listExecutions") {
+            try test.expectEqual(try await client.listExecutions().offset, 0, "offset")
         }
     }
 
@@ -134,7 +162,9 @@ enum ExecutionScenario {
 
     private static func analytics(_ job: Int64, _ test: TestContext) async throws(Stop) {
         let client = test.client
-        try await test.check("analytics count a point a minute around the instant", "getExecutionAnalytics") {
+        let result = try await test.check(
+            "the points of analytics ascend from the start of the window to its end", "getExecutionAnalytics"
+        ) {
             // The newest row of the whole log may be days away from the rows that this scenario reported.
             let row = try test.require(
                 try await client.listExecutions(.init(limit: 1, jobID: job)).items.first, "a row")
@@ -148,14 +178,22 @@ enum ExecutionScenario {
             try test.expectEqual(
                 stamps.first, "\(result.startDate)T\(result.startTime)Z", "the first point at the start:")
             try test.expectEqual(stamps.last, "\(result.endDate)T\(result.endTime)Z", "the last point at the end:")
-            try test.expectEqual(result.points.count, 12 * 60 + 1, "points:")
-            let failed = result.points.reduce(0) { $0 + $1.failed }
-            let success = result.points.reduce(0) { $0 + $1.success }
-            try test.expect(failed > 0 && success > 0, "successes and failures counted", found: (success, failed))
-            let totals = try await client.getExecutionTotals()
-            try test.expect(
-                failed <= totals.failed && success <= totals.success, "no more than the totals",
-                found: (success, failed))
+            return result
+        }
+        if let result {
+            try await test.check("analytics have one point a minute", "getExecutionAnalytics") {
+                try test.expectEqual(result.points.count, 12 * 60 + 1, "points:")
+            }
+            try await test.check("analytics count the reported runs", "getExecutionAnalytics") {
+                guard test.callers.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+                let failed = result.points.reduce(0) { $0 + $1.failed }
+                let success = result.points.reduce(0) { $0 + $1.success }
+                try test.expect(failed > 0 && success > 0, "successes and failures counted", found: (success, failed))
+                let totals = try await client.getExecutionTotals()
+                try test.expect(
+                    failed <= totals.failed && success <= totals.success, "no more than the totals",
+                    found: (success, failed))
+            }
         }
         for (query, word) in [
             ("startTime=00:00", "startDate"), ("startDate=2026-01-01", "startTime"),
@@ -168,16 +206,18 @@ enum ExecutionScenario {
         }
     }
 
-    private static func cleanUp(_ test: TestContext) async throws(Stop) {
+    private static func cleanUp(_ job: Int64, _ test: TestContext) async throws(Stop) {
         guard test.callers.ownsHome || test.callers.mayHarm else {
-            return test.skip("cleaning up leaves what is young", "cleanupOldExecutionLogs", because: SkipReason.harmful)
+            return test.skip(
+                "cleaning up the log keeps recent rows", "cleanupOldExecutionLogs", because: SkipReason.harmful)
         }
         let account = String(test.home.account)
-        try await test.check("cleaning up leaves what is young", "cleanupOldExecutionLogs") {
-            let before = try await test.client.listExecutions(.init(limit: 1)).total
+        try await test.check("cleaning up the log keeps recent rows", "cleanupOldExecutionLogs") {
+            let before = try await test.client.listExecutions(.init(limit: 1, jobID: job)).total
             let done = try await test.client.cleanupOldExecutionLogs(.init(accountID: account, retentionMonths: 1))
-            try test.expect(done.message.contains(account), "a message about account \(account)", found: done.message)
-            try test.expectEqual(try await test.client.listExecutions(.init(limit: 1)).total, before, "rows:")
+            test.expectWording(done.message, account)
+            try test.expectEqual(
+                try await test.client.listExecutions(.init(limit: 1, jobID: job)).total, before, "rows:")
         }
         for (title, body, word) in [
             ("without account", ["retentionMonths": 1], "accountId"),

@@ -23,8 +23,8 @@ enum ExecutorScenario {
         let client = test.client
         let secret = test.unique("webhook-secret")
         let asked = ExecutorCreate(
-            name: test.unique(), type: .webhookURL, createdBy: "contract suite", description: "calls a hook",
-            tags: ["a", "b"], webhookURL: "http://127.0.0.1:9/hook", webhookMethod: "POST", webhookSecret: secret,
+            name: test.unique(), type: .webhookURL, createdBy: test.author, description: "calls a hook",
+            tags: ["a", "b"], webhookURL: "\(TestContext.deadURL)/hook", webhookMethod: "POST", webhookSecret: secret,
             payloadAggregation: true)
         let made = try await test.check("a webhook executor comes with its secret", "createExecutor") {
             let before = try await client.listExecutors(.init(limit: 1)).total
@@ -35,51 +35,55 @@ enum ExecutorScenario {
             return made
         }
         guard let made else { return }
-        try await test.check("it can be read back, without its secret", "getExecutor") {
+        try await test.check("an executor can be read back, without its secret", "getExecutor") {
             let read = try await client.getExecutor(made.id)
             try compare(read, asked, test)
             try test.expect(read.webhookSecret == nil, "no webhookSecret")
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
         }
-        try await test.check("it is in the list, without its secret", "listExecutors") {
+        try await test.check("a new executor is listed, without its secret", "listExecutors") {
             let page = try await client.listExecutors(.init(limit: 100, orderBy: .id, direction: .descending))
             let row = try test.require(page.items.first { $0.id == made.id }, "executor \(made.id) in the list")
             try compare(row, asked, test)
         }
-        try await test.check("it changes, and keeps its address when none is given", "updateExecutor") {
+        try await change(made, asked, test)
+        try await test.check("a deletion without deletedBy is refused", "deleteExecutor") {
+            try test.expect(try await test.raw("DELETE", "/executors/\(made.id)", [:]), status: 400, "deletedBy")
+        }
+        try await UpdatedFields.executors(test).check()
+        try await DeletionChecks(RowID(collection: "executors", id: made.id), test).run { () throws(Scheduler0Error) in
+            try await client.deleteExecutor(made.id, deletedBy: "contract suite")
+        }
+    }
+
+    private static func change(_ made: Executor, _ asked: ExecutorCreate, _ test: TestContext) async throws(Stop) {
+        let client = test.client
+        func expectChanged(_ executor: Executor) throws {
+            try test.expectEqual(executor.name, "renamed", "name")
+            try test.expectEqual(executor.description, "still calls", "description")
+            try test.expectEqual(executor.tags, ["c"], "tags")
+            try test.expectEqual(executor.payloadAggregation, false, "payloadAggregation")
+            try test.expectEqual(executor.webhookURL, asked.webhookURL ?? "", "the address as it was:")
+            try test.expectEqual(executor.modifiedBy, "changer", "modifiedBy")
+            _ = try test.require(executor.dateModified, "dateModified")
+            try test.expectEqual(executor.createdBy, test.author, "createdBy as it was:")
+        }
+        try await test.check("an update returns the updated executor", "updateExecutor") {
             let changed = try await client.updateExecutor(
                 made.id,
                 ExecutorUpdate(
                     modifiedBy: "changer", name: "renamed", type: .webhookURL, description: "still calls",
                     tags: ["c"], payloadAggregation: false))
-            try test.expectEqual(changed.id, made.id, "the executor that was changed, id")
-            for executor in [changed, try await client.getExecutor(made.id)] {
-                try test.expectEqual(executor.name, "renamed", "name")
-                try test.expectEqual(executor.description, "still calls", "description")
-                try test.expectEqual(executor.tags, ["c"], "tags")
-                try test.expectEqual(executor.payloadAggregation, false, "payloadAggregation")
-                try test.expectEqual(executor.webhookURL, asked.webhookURL ?? "", "the address as it was:")
-                try test.expectEqual(executor.modifiedBy, "changer", "modifiedBy")
-                _ = try test.require(executor.dateModified, "dateModified")
-                try test.expectEqual(executor.createdBy, "contract suite", "createdBy as it was:")
-            }
+            // ``Ownership`` reports a response with the wrong ID.
+            if changed.id == made.id { try expectChanged(changed) }
+        }
+        try await test.check("an update without webhookUrl is stored, and keeps the URL", "updateExecutor") {
+            try expectChanged(await client.getExecutor(made.id))
         }
         try await test.check("a change without modifiedBy is refused", "updateExecutor") {
-            try test.expect(
-                try await test.raw("PUT", "/executors/\(made.id)", ["name": "no"]), status: 400, "modifiedBy")
+            let body: JSON = ["name": "no", "type": "webhook_url"]
+            try test.expect(try await test.raw("PUT", "/executors/\(made.id)", body), status: 400, "modifiedBy")
             try test.expectEqual(try await client.getExecutor(made.id).name, "renamed", "name")
-        }
-        try await test.check("a deletion without deletedBy is refused", "deleteExecutor") {
-            try test.expect(try await test.raw("DELETE", "/executors/\(made.id)", [:]), status: 400, "deletedBy")
-        }
-        try await test.check("deleted, it is gone", "deleteExecutor") {
-            let before = try await client.listExecutors(.init(limit: 1)).total
-            try await client.deleteExecutor(made.id, deletedBy: "contract suite")
-            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getExecutor(made.id) }
-            try await test.refused(404) { () throws(Scheduler0Error) in
-                try await client.deleteExecutor(made.id, deletedBy: "contract suite")
-            }
-            try test.expectEqual(try await client.listExecutors(.init(limit: 1)).total, before - 1, "a total of")
         }
     }
 
@@ -102,7 +106,7 @@ enum ExecutorScenario {
 
     private static func others(_ test: TestContext) async throws(Stop) {
         let cloud = ExecutorCreate(
-            name: test.unique(), type: .cloudFunction, createdBy: "contract suite", cloudProvider: "aws",
+            name: test.unique(), type: .cloudFunction, createdBy: test.author, cloudProvider: "aws",
             region: "eu-central-1", cloudResourceURL: "arn:aws:lambda:eu-central-1:1:function:f",
             cloudAPIKey: test.unique("cloud-key"), cloudAPISecret: test.unique("cloud-secret"))
         try await test.check("a cloud executor comes with its secrets, once", "createExecutor") {
@@ -115,7 +119,7 @@ enum ExecutorScenario {
             try test.expect(read.cloudAPIKey == nil && read.cloudAPISecret == nil, "no secrets")
         }
         let local = ExecutorCreate(
-            name: test.unique(), type: .local, createdBy: "contract suite", command: "echo hello",
+            name: test.unique(), type: .local, createdBy: test.author, command: "echo hello",
             workingDirectory: "/tmp")
         try await test.check("a local executor is made", "createExecutor") {
             let made = try await create(local, test)
@@ -123,17 +127,20 @@ enum ExecutorScenario {
         }
     }
 
-    private static let webhookBody: JSONObject = [
-        "name": "n", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:9/", "webhookMethod": "POST",
-        "createdBy": "c",
-    ]
-    private static let cloudBody: JSONObject = [
-        "name": "n", "type": "cloud_function", "cloudProvider": "aws", "region": "r", "cloudResourceUrl": "u",
-        "cloudApiKey": "k", "cloudApiSecret": "s", "createdBy": "c",
-    ]
-    private static let localBody: JSONObject = ["name": "n", "type": "local", "command": "true", "createdBy": "c"]
-
     private static func rules(_ test: TestContext) async throws(Stop) {
+        let name = JSON.string(test.unique())
+        let webhookBody: JSONObject = [
+            "name": name, "type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "POST",
+            "createdBy": .string(test.author),
+        ]
+        let cloudBody: JSONObject = [
+            "name": name, "type": "cloud_function", "cloudProvider": "aws", "region": "r", "cloudResourceUrl": "u",
+            "cloudApiKey": "k", "cloudApiSecret": "s", "createdBy": .string(test.author),
+        ]
+        let localBody: JSONObject = [
+            "name": name, "type": "local", "command": "true", "createdBy": .string(test.author),
+        ]
+
         for (kind, body, needed) in [
             ("webhook", webhookBody, ["name", "type", "webhookUrl", "webhookMethod", "createdBy"]),
             ("cloud", cloudBody, ["cloudProvider", "region", "cloudResourceUrl", "cloudApiKey", "cloudApiSecret"]),

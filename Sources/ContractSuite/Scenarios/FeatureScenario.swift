@@ -17,7 +17,7 @@ enum FeatureScenario {
         guard let accounts = test.callers.accounts else {
             return test.skip("features are given and taken", because: SkipReason.noOwnAccount)
         }
-        let made = try await test.check("an account without features", "removeAllFeaturesFromAccount") {
+        let made = try await test.check("all features can be removed from an account", "removeAllFeaturesFromAccount") {
             let id = try await accounts.account(for: .features)
             _ = try await admin.removeAllFeaturesFromAccount(id)
             return id
@@ -32,7 +32,7 @@ enum FeatureScenario {
     }
 
     private static func giveAndTake(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
-        try await test.check("a feature is given, twice does no harm", "addFeatureToAccount") {
+        try await test.check("a feature that is added twice is held once", "addFeatureToAccount") {
             for _ in 0..<2 {
                 try test.expectEqual(try await admin.addFeatureToAccount(id, featureID: 5).featureID, 5, "featureId")
             }
@@ -41,11 +41,11 @@ enum FeatureScenario {
             try test.expectEqual(features.first?.feature, Feature.teamMembers.name, "the name of the feature")
             try test.expectEqual(features.first?.accountID, id, "the account of the feature")
         }
-        try await test.check("a feature is taken", "removeFeatureFromAccount") {
+        try await test.check("a feature can be removed", "removeFeatureFromAccount") {
             try await admin.removeFeatureFromAccount(id, featureID: 5)
             try test.expectEqual(try await held(id, admin), [], "features")
         }
-        try await test.check("all are given and taken", "addAllFeaturesToAccount") {
+        try await test.check("all features can be added and removed at once", "addAllFeaturesToAccount") {
             _ = try await admin.addAllFeaturesToAccount(id)
             try test.expectEqual(try await held(id, admin), Feature.allCases.map(\.rawValue), "features")
             _ = try await admin.removeAllFeaturesFromAccount(id)
@@ -84,6 +84,11 @@ enum FeatureScenario {
             guard test.callers.ownsHome else { return test.recorder.skipCheck(because: SkipReason.noOwnAccount) }
             let fixture = try await JobFixture(test)
             let large = fixture.job(data: String(repeating: "x", count: 100_000))
+            test.cleanup.add("feature 2 in account \(home)") {
+                if try await held(home, admin).contains(2) {
+                    try await admin.removeFeatureFromAccount(home, featureID: 2)
+                }
+            }
             _ = try await admin.addFeatureToAccount(home, featureID: 2)
             let made = try await test.made(by: test.client, [large])
             try test.expectEqual(made.first?.data?.utf8.count, 100_000, "bytes of data:")

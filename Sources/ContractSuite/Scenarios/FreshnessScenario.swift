@@ -7,7 +7,7 @@ import WireJSON
 enum FreshnessScenario {
     static let scenario = Scenario("freshness", "reads show the latest write, not a cached response") {
         test async throws(Stop) in
-        let made = try await test.check("a project to read", "createProject") { try await project(test) }
+        let made = try await test.check("a project can be created", "createProject") { try await test.project("first") }
         guard let made else { return }
         try await test.check("a change is read at once", "getProject") {
             for _ in 1...2 {
@@ -21,17 +21,12 @@ enum FreshnessScenario {
         }
         try await test.check("a new row is listed at once", "listProjects") {
             for _ in 1...2 {
-                let made = try await project(test)
+                let made = try await test.project("first")
                 try await read("/projects?limit=1&orderBy=id&orderByDirection=DESC", "the project just made", test) {
                     $0["projects"]?[0]?["id"]?.intValue == made.id
                 }
             }
         }
-    }
-
-    private static func project(_ test: TestContext) async throws -> Project {
-        try await test.client.createProject(
-            ProjectCreate(name: test.unique(), description: "first", createdBy: "contract suite"))
     }
 
     /// Expects a fresh response. Most caches announce a hit in a header. One that does not is detected by repeating the

@@ -4,7 +4,7 @@ import Scheduler0Client
 /// Checks the health endpoint, which needs no credentials.
 enum HealthScenario {
     static let scenario = Scenario("health", "the health check, without credentials too") { test async throws(Stop) in
-        try await test.check("the cluster tells its leader", "getHealth") {
+        try await test.check("the health check names the leader", "getHealth") {
             let health = try await test.client.getHealth()
             try test.expect(!health.leaderID.isEmpty, "a leaderId")
             try test.expect(health.raftStats.count >= 18, "18 counters of raft", found: health.raftStats.keys.sorted())
@@ -13,7 +13,7 @@ enum HealthScenario {
         try await test.check("no credential is needed", "getHealth") {
             try test.expect(try await test.raw("GET", "/healthcheck", as: .nobody), status: 200)
         }
-        try await test.check("a wrong credential does no harm", "getHealth") {
+        try await test.check("the health check ignores a wrong credential", "getHealth") {
             let headers = [HeaderField("X-API-Key", "wrong"), HeaderField("X-Secret-Key", "wrong")]
             try test.expect(try await test.raw("GET", "/healthcheck", as: .headers(headers)), status: 200)
         }

@@ -7,16 +7,16 @@ import WireJSON
 enum InvocationScenario {
     static let scenario = Scenario("test-invoke", "test invocations of executors") { test async throws(Stop) in
         let client = test.client
-        let made = try await test.check("an executor to try", "createExecutor") {
+        let made = try await test.check("a webhook executor can be created", "createExecutor") {
             let made = try await client.createExecutor(
                 ExecutorCreate(
-                    // Nothing normally listens on port 9 of the server's machine, so the webhook fails.
-                    name: test.unique(), type: .webhookURL, createdBy: "contract suite",
-                    webhookURL: "http://127.0.0.1:9/hook", webhookMethod: "POST"))
+
+                    name: test.unique(), type: .webhookURL, createdBy: test.author,
+                    webhookURL: "\(TestContext.deadURL)/hook", webhookMethod: "POST"))
             return made
         }
         guard let made else { return }
-        try await test.check("a target that does not answer is a result, not an error", "testInvokeExecutor") {
+        try await test.check("an unreachable target is a failed invocation with status 200", "testInvokeExecutor") {
             let result = try await client.testInvokeExecutor(made.id)
             try test.expectEqual(result.test, true, "test")
             try test.expectEqual(result.executorID, made.id, "executorId")
@@ -27,7 +27,7 @@ enum InvocationScenario {
             let end = try test.require(result.finishedAt?.instant, "finishedAt")
             try test.expect(start <= end, "an end after the start", found: (start, end))
         }
-        try await test.check("the job given is the job sent", "testInvokeExecutor") {
+        try await test.check("a test invocation sends the given job", "testInvokeExecutor") {
             let job = InvocationJob(spec: "@daily", data: "payload", timezone: "Europe/Berlin")
             let result = try await client.testInvokeExecutor(made.id, TestInvocation(job: job, age: "24h"))
             try test.expectEqual(result.payload?.job?.data, "payload", "the data of the job")
@@ -42,12 +42,12 @@ enum InvocationScenario {
         }
         try await test.check("an unknown executor cannot be tried", "testInvokeExecutor") {
             try await test.refused(404, "999999999") { () throws(Scheduler0Error) in
-                try await client.testInvokeExecutor(999_999_999)
+                try await client.testInvokeExecutor(RowID.unknown)
             }
         }
         try await test.check("a local executor cannot be tried", "testInvokeExecutor") {
             let local = try await client.registerLocalExecutor(
-                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
             try await test.refused(400, "local") { () throws(Scheduler0Error) in
                 try await client.testInvokeExecutor(local.id)
             }

@@ -9,14 +9,19 @@ enum IsolationScenario {
         guard let other = test.callers.other else {
             return test.skip("accounts do not see each other", because: SkipReason.noOwnAccount)
         }
-        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) }),
+        guard
+            let fixture = try await test.check(
+                "a project and a local executor can be created", nil, { try await JobFixture(test) }),
             let job = try await test.check(
-                "a job", "createJobs",
+                "a job can be created", "createJobs",
                 {
                     try await test.made(by: test.client, [fixture.job(data: "mine")]).first?.id ?? 0
                 })
         else { return }
-        guard try await test.check("rows of the other account", nil, { try await settle(other, test) }) != nil else {
+        guard
+            let otherProject = try await test.check(
+                "a second account can create rows", nil, { try await settle(other, test) })
+        else {
             return
         }
         let rows: [(String, Int64, String, JSON)] = [
@@ -25,7 +30,7 @@ enum IsolationScenario {
                 "executors", fixture.executor, "Executor",
                 ["name": "stolen", "type": "local", "command": "true", "modifiedBy": "thief"]
             ),
-            ("jobs", job, "Job", ["data": "stolen", "modifiedBy": "thief"]),
+            ("jobs", job, "Job", ["projectId": .int(fixture.project), "data": "stolen", "modifiedBy": "thief"]),
             ("credentials", test.home.credentialID, "Credential", ["archived": true, "modifiedBy": "thief"]),
         ]
         for (plural, id, kind, change) in rows {
@@ -36,6 +41,11 @@ enum IsolationScenario {
                 try await test.check("\(plural) of another account cannot be \(done)", operation + kind) {
                     let before = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
                     let answer = try await test.raw(method, "/\(plural)/\(id)", body, as: .client(other.client))
+                    // A server that checks only the project in the body would accept the caller's own.
+                    if var body = body?.objectValue, body["projectId"] != nil {
+                        body["projectId"] = .int(otherProject)
+                        _ = try await test.raw(method, "/\(plural)/\(id)", .object(body), as: .client(other.client))
+                    }
                     let after = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
                     try test.expectEqual(after.data.text, before.data.text, "the row as it was:", about: .ownRows)
                     try test.expect(answer, status: 404)
@@ -53,20 +63,21 @@ enum IsolationScenario {
         try await crossings(fixture, job, other, test)
     }
 
-    /// Gives the other account a row of each kind.
-    private static func settle(_ other: Caller, _ test: TestContext) async throws {
+    /// Gives the other account a row of each kind, and returns its project.
+    private static func settle(_ other: Caller, _ test: TestContext) async throws -> Int64 {
         let client = other.client
         let project = try await client.createProject(
-            ProjectCreate(name: test.unique(), description: "the other account's", createdBy: "contract suite"))
+            ProjectCreate(name: test.unique(), description: "the other account's", createdBy: test.author))
         let executor = try await client.registerLocalExecutor(
-            LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+            LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
         _ = try await test.made(
             by: client,
             [
                 JobCreate(
                     projectID: project.id, timezone: "UTC", executorID: executor.id, spec: "@yearly",
-                    startDate: "2099-01-01T00:00:00Z", createdBy: "contract suite")
+                    startDate: "2099-01-01T00:00:00Z", createdBy: test.author)
             ])
+        return project.id
     }
 
     private static func crossings(_ fixture: JobFixture, _ job: Int64, _ other: Caller, _ test: TestContext)
@@ -78,18 +89,18 @@ enum IsolationScenario {
                 try await other.client.createJobs([
                     JobCreate(
                         projectID: fixture.project, timezone: "UTC", executorID: executor, spec: "@daily",
-                        createdBy: "thief")
+                        createdBy: test.author)
                 ])
             }
         }
         try await test.check("a job cannot use another account's executor", "createJobs") {
             let project = try await other.client.createProject(
-                ProjectCreate(name: test.unique(), description: "own", createdBy: "contract suite"))
+                ProjectCreate(name: test.unique(), description: "own", createdBy: test.author))
             try await test.refused(400, "executor") { () throws(Scheduler0Error) in
                 try await other.client.createJobs([
                     JobCreate(
                         projectID: project.id, timezone: "UTC", executorID: fixture.executor, spec: "@daily",
-                        createdBy: "thief")
+                        createdBy: test.author)
                 ])
             }
         }
@@ -103,12 +114,12 @@ enum IsolationScenario {
                 try await other.client.reportLocalExecutions(fixture.executor, [])
             }
         }
-        try await test.check("names are taken only in one's own account", "createProject") {
+        try await test.check("two accounts can have projects of the same name", "createProject") {
             let mine = try await test.client.getProject(fixture.project)
             _ = try await other.client.createProject(
-                ProjectCreate(name: mine.name, description: "the same name", createdBy: "contract suite"))
+                ProjectCreate(name: mine.name, description: "the same name", createdBy: test.author))
         }
-        try await test.check("the execution log is one's own", "listExecutions") {
+        try await test.check("the execution log has only the account's own rows", "listExecutions") {
             let log = try await other.client.listExecutions(.init(limit: 100))
             try test.expect(
                 log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only",

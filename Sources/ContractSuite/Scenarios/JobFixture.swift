@@ -8,18 +8,18 @@ struct JobFixture: Sendable {
     let executorID: Int64?
     var executor: Int64 { executorID ?? 0 }
 
+    private let author: String
+
     init(_ test: TestContext) async throws {
-        let client = test.client
-        let project = try await client.createProject(
-            ProjectCreate(name: test.unique(), description: "jobs of the contract suite", createdBy: "contract suite"))
-        self.project = project.id
-        executorID = try await test.recorder.ifRouted { try await test.localExecutor(of: client) }
+        author = test.author
+        project = try await test.project("jobs of the contract suite").id
+        executorID = try await test.recorder.ifRouted { try await test.localExecutor(of: test.client) }
     }
 
     /// A job that is never due while a suite runs.
     func job(data: String? = nil) -> JobCreate {
         JobCreate(
             projectID: project, timezone: "UTC", executorID: executorID, spec: "@yearly", data: data,
-            startDate: "2099-01-01T00:00:00Z", createdBy: "contract suite")
+            startDate: "2099-01-01T00:00:00Z", createdBy: author)
     }
 }

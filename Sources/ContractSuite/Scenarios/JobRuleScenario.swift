@@ -5,15 +5,17 @@ import WireJSON
 /// Checks how a job's fields are validated. Read in source: server-behaviour 4.4; documented: product decisions, Jobs.
 enum JobRuleScenario {
     static let scenario = Scenario("job-rules", "the rules of a job's fields") { test async throws(Stop) in
-        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })
+        guard
+            let fixture = try await test.check(
+                "a project and a local executor can be created", nil, { try await JobFixture(test) })
         else {
             return
         }
         let good: JSONObject = [
             "projectId": .int(fixture.project), "timezone": "UTC",
             "executorId": fixture.executorID.map(JSON.int) ?? .null,
-            "spec": "@daily",
-            "createdBy": "contract suite",
+            "spec": "@daily", "startDate": "2099-01-01T00:00:00Z",
+            "createdBy": .string(test.author),
         ]
         try await refusals(good, test)
         try await permissions(good, test)
@@ -21,10 +23,12 @@ enum JobRuleScenario {
 
     private static func refusals(_ good: JSONObject, _ test: TestContext) async throws(Stop) {
         for (title, field, value, word) in [
-            ("a spec that is none", "spec", "every now and then", "every now and then"),
+            ("a spec that is not cron", "spec", "every now and then", "every now and then"),
             ("a spec of 4 fields", "spec", "* * * *", "* * * *"),
-            ("a minute of 60", "spec", "60 * * * *", "60"),
-            ("weekday 7", "spec", "0 0 * * 7", "7"),
+            ("a minute of 60 in five fields", "spec", "60 * * * *", "60"),
+            ("weekday 7 in five fields", "spec", "0 0 * * 7", "7"),
+            ("a minute of 60 in six fields", "spec", "0 60 * * * *", "60"),
+            ("weekday 7 in six fields", "spec", "0 0 0 * * 7", "7"),
             ("an unknown timezone", "timezone", "Mars/Olympus", "Mars/Olympus"),
             ("no timezone", "timezone", nil, "timezone"),
             ("timezone Local", "timezone", "Local", "timezone"),
@@ -32,9 +36,9 @@ enum JobRuleScenario {
             ("16 retries", "retryMax", 16, "retry"),
             ("-1 retries", "retryMax", -1, "retry"),
             ("an unknown status", "status", "asleep", "status"),
-            ("an unknown project", "projectId", 999_999_999, "999999999"),
+            ("an unknown project", "projectId", .int(RowID.unknown), "999999999"),
             ("no project", "projectId", nil, "project"),
-            ("an unknown executor", "executorId", 999_999_999, "999999999"),
+            ("an unknown executor", "executorId", .int(RowID.unknown), "999999999"),
         ] as [(String, String, JSON?, String)] {
             try await test.check("a job with \(title) is refused", "createJobs") {
                 var job = good
@@ -51,6 +55,7 @@ enum JobRuleScenario {
         try await test.check("a job with neither spec nor start is refused", "createJobs") {
             var job = good
             job["spec"] = nil
+            job["startDate"] = nil
             try test.expect(try await test.raw("POST", "/jobs", [.object(job)]), status: 400, "startDate")
         }
         for (title, field, value) in [
@@ -68,7 +73,8 @@ enum JobRuleScenario {
     private static func permissions(_ good: JSONObject, _ test: TestContext) async throws(Stop) {
         for (title, changes) in [
             ("without executor", ["executorId": nil]), ("without createdBy", ["createdBy": nil]),
-            ("with 15 retries", ["retryMax": 15]), ("of six fields", ["spec": "0 30 9 * * 1"]),
+            ("with 3 retries", ["retryMax": 3]), ("with 15 retries", ["retryMax": 15]),
+            ("of six fields", ["spec": "0 30 9 * * 1"]),
             ("of five fields", ["spec": "30 9 * * 1-5"]), ("every 90 minutes", ["spec": "@every 1h30m"]),
             ("with data of 3 KB", ["data": .string(String(repeating: "x", count: 3072))]),
             ("that is switched off", ["status": "inactive"]),
@@ -76,13 +82,14 @@ enum JobRuleScenario {
             ("with nulls", ["data": .null, "endDate": .null, "retryMax": .null, "status": .null]),
             ("with an end in the past", ["startDate": "2024-01-01T00:00:00Z", "endDate": "2024-12-31T23:59:59Z"]),
         ] as [(String, [String: JSON?])] {
-            try await test.check("a job \(title) is fine", "createJobs") {
+            try await test.check("a job \(title) is accepted", "createJobs") {
+                try test.requireTasks()
                 var job = good
                 for (field, value) in changes { job[field] = value }
                 let answer = try await test.raw("POST", "/jobs", [.object(job)])
                 try test.expect(answer, status: 202)
                 let requestID = try test.require(answer.taskID, "a request id")
-                let task = try await test.client.waitForTask(requestID, atMost: test.options.taskTimeout)
+                let task = try await test.finishedTask(requestID, by: test.client)
                 let made = try test.require((try? JSON.parse(Array(task.output.utf8)))?[0], "the job in the output")
                 let id = try test.require(made["id"]?.intValue, "an id")
                 let read = try await test.client.getJob(id)

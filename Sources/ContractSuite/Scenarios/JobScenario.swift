@@ -15,30 +15,34 @@ import WireJSON
 enum JobScenario {
     static let scenario = Scenario("jobs", "create, read, change and delete jobs") { test async throws(Stop) in
         let client = test.client
-        let fixture = try await test.check("a project and an executor", nil) { try await JobFixture(test) }
+        let fixture = try await test.check("a project and a local executor can be created", nil) {
+            try await JobFixture(test)
+        }
         guard let fixture else { return }
         let asked = JobCreate(
             projectID: fixture.project, timezone: "Europe/Berlin", executorID: fixture.executorID, spec: "30 9 * * 1",
             data: "{\"a\":\"<b>\"}", startDate: "2097-01-01T10:00:00+01:00", endDate: "2098-01-01T10:00:00+01:00",
-            timezoneOffset: 3600, retryMax: 2, status: .active, createdBy: "contract suite")
+            timezoneOffset: 3600, retryMax: 2, status: .active, createdBy: test.author)
         let made = try await test.check("a job is made by a task", "createJobs") {
             try await create(asked, test)
         }
         guard let made else { return }
-        try await test.check("it can be read back", "getJob") {
+        try await test.check("a job can be read back", "getJob") {
             let read = try await client.getJob(made.id)
             try compare(read, asked, test)
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
         }
-        try await test.check("it is in the list", "listJobs") {
+        try await test.check("a new job is listed", "listJobs") {
             let page = try await client.listJobs(
                 .init(limit: 100, orderBy: .id, direction: .descending), projectID: fixture.project)
             try compare(
                 try test.require(page.items.first { $0.id == made.id }, "job \(made.id) in the list"), asked, test)
         }
-        try await change(made, asked, fixture, test)
+        try await updates(asked, test)
+        try await UpdatedFields.jobs(fixture, test).check()
+        try await change(made, fixture, test)
         try await oneTime(fixture, test)
-        try await death(made, fixture, test)
+        try await deletion(made, test)
     }
 
     /// Creates a job, and checks the Location header of the 202 and the completed task.
@@ -46,7 +50,7 @@ enum JobScenario {
         let requestID = try await test.submit([asked], by: test.client)
         let location = test.recorder.last?.exchange.responseHeaders["Location"]
         try test.expectEqual(location, "/async-tasks/\(requestID)", "Location")
-        let task = try await test.client.waitForTask(requestID, atMost: test.options.taskTimeout)
+        let task = try await test.finishedTask(requestID, by: test.client)
         try test.expectEqual(task.requestID, requestID, "requestId")
         try test.expectEqual(task.service, "create_job", "service")
         let input = (try? JSON.parse(task.input))?.arrayValue ?? []
@@ -74,23 +78,54 @@ enum JobScenario {
     }
 
     /// Documented: PUT is a partial update and does not need projectId.
-    private static func change(
-        _ made: Job, _ asked: JobCreate, _ fixture: JobFixture, _ test: TestContext
-    ) async throws(Stop) {
-        let client = test.client
-        try await test.check("a change touches what it names, and nothing else", "updateJob") {
-            let answer = try await client.updateJob(
-                made.id, JobUpdate(modifiedBy: "changer", spec: "@hourly", data: "changed", retryMax: 5))
-            var expected = asked
-            expected.spec = "@hourly"
-            expected.data = "changed"
-            expected.retryMax = 5
-            try compare(answer, expected, test)
-            let read = try await client.getJob(made.id)
-            try compare(read, expected, test)
-            try test.expectEqual(read.modifiedBy, "changer", "modifiedBy")
-            _ = try test.require(read.dateModified, "dateModified")
+    private static func updates(_ asked: JobCreate, _ test: TestContext) async throws(Stop) {
+        /// Updates a new job, and returns the response and the job as it is then read.
+        func updated(by update: JobUpdate) async throws -> [Job] {
+            let job = try test.require(try await test.made(by: test.client, [asked]).first, "a job")
+            return try await [test.client.updateJob(job.id, update), test.client.getJob(job.id)]
         }
+        let project = asked.projectID
+        try await test.check("an update needs no projectId", "updateJob") {
+            for job in try await updated(by: JobUpdate(modifiedBy: "changer", data: "changed")) {
+                try test.expectEqual(job.projectID, project, "projectId")
+            }
+        }
+        try await test.check("an update can change the spec", "updateJob") {
+            for job in try await updated(by: JobUpdate(modifiedBy: "changer", projectID: project, spec: "@hourly")) {
+                try test.expectEqual(job.spec, "@hourly", "spec")
+            }
+        }
+        let newData = JobUpdate(modifiedBy: "changer", projectID: project, data: "changed")
+        try await test.check("an update changes only the fields that it names", "updateJob") {
+            for job in try await updated(by: newData) {
+                var expected = asked
+                expected.data = "changed"
+                // The dates have a check of their own.
+                expected.startDate = job.startDate
+                expected.endDate = job.endDate
+                try compare(job, expected, test)
+            }
+        }
+        try await test.check("an update can raise retryMax above 3", "updateJob") {
+            for job in try await updated(by: JobUpdate(modifiedBy: "changer", projectID: project, retryMax: 5)) {
+                try test.expectEqual(job.retryMax, 5, "retryMax")
+            }
+        }
+        try await test.check("an update keeps the dates of a job outside UTC", "updateJob") {
+            for job in try await updated(by: newData) {
+                try test.expectEqual(job.startDate?.instant, asked.startDate?.instant, "startDate")
+                try test.expectEqual(job.endDate?.instant, asked.endDate?.instant, "endDate")
+            }
+        }
+        try await test.check("an update records who made it and when", "updateJob") {
+            let read = try await updated(by: newData).last
+            try test.expectEqual(read?.modifiedBy, "changer", "modifiedBy")
+            _ = try test.require(read?.dateModified, "dateModified")
+        }
+    }
+
+    private static func change(_ made: Job, _ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
+        let client = test.client
         try await test.check("a job is switched off and on", "updateJob") {
             _ = try await client.updateJob(
                 made.id, JobUpdate(modifiedBy: "changer", projectID: fixture.project, status: .inactive))
@@ -106,8 +141,8 @@ enum JobScenario {
             ("to an unknown status", 400, ["modifiedBy": "m", "status": "asleep"], "status"),
             ("to 16 retries", 400, ["modifiedBy": "m", "retryMax": 16], "retry"),
             ("to an end before the start", 400, ["modifiedBy": "m", "endDate": "2020-01-01T00:00:00Z"], "end date"),
-            ("to a foreign executor", 403, ["modifiedBy": "m", "executorId": 999_999_999], "executor"),
-            ("to an unknown project", 404, ["modifiedBy": "m", "projectId": 999_999_999], "project"),
+            ("to a foreign executor", 403, ["modifiedBy": "m", "executorId": .int(RowID.unknown)], "executor"),
+            ("to an unknown project", 404, ["modifiedBy": "m", "projectId": .int(RowID.unknown)], "project"),
             ("to a spec that is a number", 422, ["modifiedBy": "m", "spec": 7], "spec"),
         ] as [(String, Int, JSONObject, String)] {
             try await test.check("a change \(title) is refused", "updateJob") {
@@ -123,13 +158,13 @@ enum JobScenario {
     }
 
     private static func oneTime(_ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
-        try await test.check("a job without spec runs once, at its start", "createJobs") {
+        try await test.check("a job without spec is stored with its startDate", "createJobs") {
             let jobs = try await test.made(
                 by: test.client,
                 [
                     JobCreate(
                         projectID: fixture.project, timezone: "UTC", executorID: fixture.executorID,
-                        startDate: "2097-06-01T12:00:00+02:00", createdBy: "contract suite")
+                        startDate: "2097-06-01T12:00:00+02:00", createdBy: test.author)
                 ])
             let job = try await test.client.getJob(try test.require(jobs.first?.id, "a job"))
             try test.expect(job.spec == nil || job.spec == "", "no spec", found: job.spec)
@@ -138,22 +173,14 @@ enum JobScenario {
         }
     }
 
-    private static func death(_ made: Job, _ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
+    private static func deletion(_ made: Job, _ test: TestContext) async throws(Stop) {
         let client = test.client
         try await test.check("a deletion without deletedBy is refused", "deleteJob") {
             try test.expect(try await test.raw("DELETE", "/jobs/\(made.id)", [:]), status: 400, "deletedBy")
             _ = try await client.getJob(made.id)
         }
-        try await test.check("deleted, it is gone", "deleteJob") {
-            let before = try await client.listJobs(.init(limit: 100), projectID: fixture.project).total
+        try await DeletionChecks(RowID(collection: "jobs", id: made.id), test).run { () throws(Scheduler0Error) in
             try await client.deleteJob(made.id, deletedBy: "contract suite")
-            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getJob(made.id) }
-            try await test.refused(404) { () throws(Scheduler0Error) in
-                try await client.deleteJob(made.id, deletedBy: "contract suite")
-            }
-            let after = try await client.listJobs(.init(limit: 100), projectID: fixture.project)
-            try test.expectEqual(after.total, before - 1, "a total of")
-            try test.expect(!after.items.contains { $0.id == made.id }, "job \(made.id) not in the list")
         }
     }
 }

@@ -8,18 +8,22 @@ enum LocalExecutorScenario {
     static let scenario = Scenario("local-executors", "register local executors, pull jobs and report runs") {
         test async throws(Stop) in
         let client = test.client
-        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })
+        guard
+            let fixture = try await test.check(
+                "a project and a local executor can be created", nil, { try await JobFixture(test) })
         else {
             return
         }
-        try await test.check("a registered executor is an executor", "registerLocalExecutor") {
+        try await test.check("a registered executor can be read as one of type local", "registerLocalExecutor") {
             let executor = try await client.getExecutor(fixture.executor)
             try test.expectEqual(executor.type, .local, "type")
             try test.expectEqual(executor.command, "true", "command")
         }
         for field in ["name", "command", "createdBy"] {
             try await test.check("a registration without \(field) is refused", "registerLocalExecutor") {
-                var body: JSONObject = ["name": "n", "command": "c", "createdBy": "c"]
+                var body: JSONObject = [
+                    "name": .string(test.unique()), "command": "c", "createdBy": .string(test.author),
+                ]
                 body[field] = nil
                 try test.expect(try await test.raw("POST", "/local-executors", .object(body)), status: 400, field)
             }
@@ -33,27 +37,39 @@ enum LocalExecutorScenario {
 
     private static func pull(_ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
         let client = test.client
-        try await test.check("its active jobs are pulled, with a real start", "pullLocalExecutorJobs") {
+        let pulled = try await test.check(
+            "a pull returns the executor's active jobs, and no other executor's", "pullLocalExecutorJobs"
+        ) {
             let made = try await test.made(
                 by: client,
                 [
                     JobCreate(
                         projectID: fixture.project, timezone: "UTC", executorID: fixture.executor, spec: "@yearly",
-                        createdBy: "contract suite"),
+                        createdBy: test.author),
                     JobCreate(
                         projectID: fixture.project, timezone: "UTC", executorID: fixture.executor, spec: "@yearly",
-                        status: .inactive, createdBy: "contract suite"),
+                        status: .inactive, createdBy: test.author),
                     JobCreate(
                         projectID: fixture.project, timezone: "UTC",
                         executorID: try await test.localExecutor(of: client),
-                        spec: "@yearly", startDate: "2099-01-01T00:00:00Z", createdBy: "contract suite"),
+                        spec: "@yearly", startDate: "2099-01-01T00:00:00Z", createdBy: test.author),
                 ])
             let pulled = try await client.pullLocalExecutorJobs(fixture.executor)
-            try test.expectEqual(pulled.map(\.id), [try test.require(made.first?.id, "a job")], "active jobs:")
-            _ = try test.require(pulled.first?.startDate, "a real startDate")
-            try test.expectEqual(pulled.first?.executorID, fixture.executor, "executorId")
+            let active = try test.require(made.first?.id, "a job")
+            let inactive = made.dropFirst().first?.id
+            try test.expectEqual(pulled.map(\.id).filter { $0 != inactive }, [active], "active jobs:")
+            return (ids: pulled.map(\.id), active: try test.require(pulled.first { $0.id == active }, "a job"))
         }
-        for (title, id, status, word) in [("an unknown executor", Int64(999_999_999), 404, "local executor")] {
+        if let pulled {
+            try await test.check("a pull leaves inactive jobs out", "pullLocalExecutorJobs") {
+                try test.expectEqual(pulled.ids, [pulled.active.id], "active jobs:")
+            }
+            try await test.check("a pulled job has a startDate and its executorId", "pullLocalExecutorJobs") {
+                _ = try test.require(pulled.active.startDate, "a real startDate")
+                try test.expectEqual(pulled.active.executorID, fixture.executor, "executorId")
+            }
+        }
+        for (title, id, status, word) in [("an unknown executor", RowID.unknown, 404, "local executor")] {
             try await test.check("\(title) pulls nothing", "pullLocalExecutorJobs") {
                 try await test.refused(status, word) { () throws(Scheduler0Error) in
                     try await client.pullLocalExecutorJobs(id)
@@ -63,8 +79,8 @@ enum LocalExecutorScenario {
         try await test.check("an executor that is not local pulls and reports nothing", "pullLocalExecutorJobs") {
             let hook = try await client.createExecutor(
                 ExecutorCreate(
-                    name: test.unique(), type: .webhookURL, createdBy: "contract suite",
-                    webhookURL: "http://127.0.0.1:9/", webhookMethod: "POST"))
+                    name: test.unique(), type: .webhookURL, createdBy: test.author,
+                    webhookURL: "\(TestContext.deadURL)/", webhookMethod: "POST"))
             try await test.refused(400, "local") { () throws(Scheduler0Error) in
                 try await client.pullLocalExecutorJobs(hook.id)
             }
@@ -78,10 +94,12 @@ enum LocalExecutorScenario {
         let client = test.client
         guard
             let job = try await test.check(
-                "a job to report on", "createJobs", { try await test.made(by: client, [fixture.job()]).first?.id ?? 0 }
+                "a job of a local executor can be created", "createJobs",
+                { try await test.made(by: client, [fixture.job()]).first?.id ?? 0 }
             )
         else { return }
-        try await test.check("what is reported stands in the log", "reportLocalExecutions") {
+        try await test.check("reported runs appear in the log and its totals", "reportLocalExecutions") {
+            guard test.callers.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
             let before = try await client.getExecutionTotals()
             let rows = [
                 row(job, "a", .scheduled, next: "2026-01-01T09:00:00Z"),
@@ -90,8 +108,13 @@ enum LocalExecutorScenario {
             ]
             try test.expectEqual(
                 try await client.reportLocalExecutions(fixture.executor, rows).committed, 3, "committed")
-            let log = try await client.listExecutions(.init(limit: 100, jobID: job))
-            let mine = log.items.filter { !$0.uniqueID.isEmpty && $0.uniqueID.hasPrefix("suite") }
+            let mine = try await test.poll {
+                try await client.listExecutions(.init(limit: 100, jobID: job)).items.filter {
+                    $0.uniqueID.hasPrefix("suite")
+                }
+            } until: {
+                $0.count >= rows.count
+            }
             try test.expectEqual(mine.count, 3, "rows in the log:")
             try test.expectEqual(Set(mine.map(\.state)), [.scheduled, .success, .failed], "their states:")
             try test.expect(mine.allSatisfy { $0.jobID == job }, "rows of job \(job)")
@@ -100,25 +123,34 @@ enum LocalExecutorScenario {
             let failure = try test.require(mine.first { $0.state == .failed }, "the failure")
             try test.expectEqual(
                 failure.lastExecutionDatetime?.instant, rows[2].lastExecutionTime?.instant, "when it was:")
-            let after = try await client.getExecutionTotals()
+            let planned = mine.first { $0.state == .scheduled }?.nextExecutionDatetime
+            try test.expectEqual(planned?.instant, rows[0].nextExecutionTime?.instant, "nextExecutionDatetime")
+            let after = try await test.poll {
+                try await client.getExecutionTotals()
+            } until: {
+                $0.success > before.success && $0.failed > before.failed
+            }
+            // The user's own jobs may have run meanwhile.
+            if !test.callers.ownsHome, after.success > before.success, after.failed > before.failed { return }
             try test.expectEqual(after.success, before.success + 1, "successes in total:")
             try test.expectEqual(after.failed, before.failed + 1, "failures in total:")
         }
         try await test.check("rows without job or id are skipped", "reportLocalExecutions") {
+            // A row in state 0 is not counted against the quota.
             let body: JSON = [
-                ["jobId": 0, "uniqueId": "suite-x", "state": 1], ["jobId": .int(job), "uniqueId": "", "state": 1],
-                ["jobId": .int(job), "uniqueId": "suite-y", "state": 1, "lastExecutionTime": ""],
+                ["jobId": 0, "uniqueId": "suite-x", "state": 0], ["jobId": .int(job), "uniqueId": "", "state": 0],
+                ["jobId": .int(job), "uniqueId": "suite-y", "state": 0, "lastExecutionTime": ""],
             ]
             let answer = try await test.raw("POST", "/local-executors/\(fixture.executor)/executions", body)
             try test.expect(answer, status: 200)
             try test.expectEqual(answer.data["committed"]?.intValue, 1, "committed")
         }
-        try await test.check("no rows are no rows", "reportLocalExecutions") {
+        try await test.check("an empty report commits nothing", "reportLocalExecutions") {
             try test.expectEqual(try await client.reportLocalExecutions(fixture.executor, []).committed, 0, "committed")
         }
         try await test.check("a report that is no list is refused", "reportLocalExecutions") {
             let path = "/local-executors/\(fixture.executor)/executions"
-            try test.expect(try await test.raw("POST", path, ["jobId": 1]), status: 422, "unmarshal object")
+            try test.expect(try await test.raw("POST", path, ["jobId": .int(job)]), status: 422, "unmarshal object")
         }
     }
 

@@ -19,7 +19,7 @@ extension Operation {
         case "startDate": "2026-01-01"
         case "startTime": "00:00:00"
         case "nodeId", "seedNodeId": "999999999"
-        default: "127.0.0.1:9"
+        default: TestContext.deadAddress
         }
     }
 
@@ -27,6 +27,14 @@ extension Operation {
     var scope: Scope? { extensions["x-required-scope"]?.stringValue.flatMap(Scope.init(rawValue:)) }
     var needsAccount: Bool { extensions["x-account-header"]?.stringValue == "required" }
     var takesBody: Bool { requestBody != nil }
+
+    var updatesAISettings: Bool { method == "PUT" && pathTemplate.hasSuffix("settings") }
+
+    /// The body of a request that must be rejected before its body is read. `{}` would clear the AI settings.
+    var invalidBody: JSON? {
+        guard takesBody else { return nil }
+        return updatesAISettings ? ["active_models": [[:]]] : [:]
+    }
 
     func documents(_ status: Int) -> Bool { responses.contains { $0.status == .exact(status) && !$0.isOfTheCluster } }
 

@@ -45,7 +45,7 @@ enum PagingScenario {
         for index in 0..<rowCount {
             let project = try await client.createProject(
                 ProjectCreate(
-                    name: test.unique(), description: "row \(test.number(below: 5))", createdBy: "contract suite"))
+                    name: test.unique(), description: "row \(test.number(below: 5))", createdBy: test.author))
             projects.append(project.id)
             let executor = ExecutorCreate(
                 name: test.unique(), type: .local, createdBy: "maker \(index % 3)", command: "true")
@@ -59,9 +59,12 @@ enum PagingScenario {
                 projectID: projects[index % 4], timezone: ["UTC", "Europe/Berlin"][index % 2],
                 executorID: executors[index],
                 spec: ["@daily", "0 9 * * 1", "@hourly"][index % 3], retryMax: Int64(index % 4), status: .inactive,
-                createdBy: "contract suite")
+                createdBy: test.author)
         }
-        _ = try await test.made(by: client, jobs)
+        // The jobs of one batch can have the same date.
+        for batch in [jobs[..<(rowCount / 2)], jobs[(rowCount / 2)...]] {
+            _ = try await test.made(by: client, Array(batch))
+        }
     }
 
     private static func limits(_ list: List, _ test: TestContext) async throws(Stop) {
@@ -84,7 +87,7 @@ enum PagingScenario {
             ("", 10, 0), ("?limit=&offset=", 10, 0), ("?limit=100", 100, 0), ("?limit=1&offset=2", 1, 2),
             ("?offset=3", 10, 3),
         ] {
-            try await test.check("\(list.path)\(query) says which part it is", list.operationID) {
+            try await test.check("\(list.path)\(query) returns its limit, offset and total", list.operationID) {
                 let data = try test.expect(try await test.raw("GET", list.path + query), status: 200).data
                 test.recorder.skipIfPagingWasAdded()
                 try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
@@ -120,8 +123,13 @@ enum PagingScenario {
 
     private static func orders(_ list: List, _ test: TestContext) async throws(Stop) {
         try await test.check("\(list.path) has the newest first by default", list.operationID) {
-            let newest = try await ids(list, "limit=100", test).ids
-            try test.expectEqual(newest, newest.sorted(by: >), "ids in descending order:")
+            // The document promises no order among equal dates.
+            let page = try await rows(list, "limit=100", test)
+            guard !isAscending(page.reversed(), "date_created") else { return }
+            let ids = page.compactMap(CreatedRows.id).sorted(by: >)
+            throw Mismatch(
+                expected: "descending dateCreated", found: ValueText.of(page.map { $0.field("dateCreated") }),
+                formerExpected: "ids in descending order: \(ids)")
         }
         for column in list.columns {
             try await test.check("\(list.path) is ordered by \(column), both ways", list.operationID) {
@@ -141,7 +149,7 @@ enum PagingScenario {
     }
 
     private static func typed(_ test: TestContext) async throws(Stop) {
-        try await test.check("the client walks through all pages", "listProjects") {
+        try await test.check("the pages of projects have each project once", "listProjects") {
             let first = try await test.client.listProjects(.init(limit: 1)).total
             let names = try await test.rowsOfAllPages {
                 try await test.client.listProjects(.init(limit: 5, offset: $0, orderBy: .id, direction: .ascending))
@@ -149,8 +157,8 @@ enum PagingScenario {
             try test.expectEqual(Int64(names.count), first, "as many projects as the total says:")
             try test.expectEqual(Int64(Set(names).count), first, "each name once:")
         }
-        try await test.check("jobs of one project alone", "listJobs") {
-            let jobs = try await test.client.listJobs(.init(limit: 100))
+        try await test.check("jobs can be filtered by project", "listJobs") {
+            let jobs = try await test.client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending))
             let project = try test.require(jobs.items.first?.projectID, "a job")
             let some = try await test.client.listJobs(.init(limit: 100), projectID: project)
             try test.expect(some.items.allSatisfy { $0.projectID == project }, "jobs of project \(project) only")

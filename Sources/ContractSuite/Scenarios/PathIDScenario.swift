@@ -14,7 +14,7 @@ enum PathIDScenario {
             let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
             let body = operation.takesBody ? Self.body(operation.id) : nil
             if operation.documents(400) {
-                for id in ["abc", "1.5", "99999999999999999999"] {
+                for id in ["abc", "\(RowID.unknown).5", "99999999999999999999"] {
                     try await test.check("\(operation.id) refuses the id \(id)", operation.id) {
                         let answer = try await test.raw(
                             operation.method, operation.path(id: id), body, as: caller)
@@ -23,13 +23,13 @@ enum PathIDScenario {
                 }
             }
             if operation.documents(404) {
-                try await test.check("\(operation.id) knows no id 999999999", operation.id) {
+                try await test.check("\(operation.id) returns 404 for an unknown id", operation.id) {
                     let answer = try await test.raw(operation.method, operation.path(), body, as: caller)
                     try test.expect(answer, status: 404)
                 }
             }
         }
-        try await test.check("getAsyncTask knows no task of this name", "getAsyncTask") {
+        try await test.check("getAsyncTask returns 404 for an unknown task", "getAsyncTask") {
             try test.expect(try await test.raw("GET", "/async-tasks/nosuchtask"), status: 404, "task")
         }
     }

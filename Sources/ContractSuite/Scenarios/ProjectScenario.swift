@@ -11,11 +11,11 @@ enum ProjectScenario {
         let made = try await test.check("a project can be made", "createProject") {
             let before = try await client.listProjects(.init(limit: 1)).total
             let made = try await client.createProject(
-                ProjectCreate(name: name, description: "<first> & \"ünïcode\" 漢字 🙂", createdBy: "contract suite"))
+                ProjectCreate(name: name, description: "<first> & \"ünïcode\" 漢字 🙂", createdBy: test.author))
             try test.expectEqual(made.name, name, "name")
             try test.expectEqual(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
             try test.expectEqual(made.accountID, test.home.account, "the account")
-            try test.expectEqual(made.createdBy, "contract suite", "createdBy")
+            try test.expectEqual(made.createdBy, test.author, "createdBy")
             try test.expect(
                 made.dateModified == nil, "no dateModified of a new row", found: made.dateModified,
                 about: .value("dateModified"))
@@ -23,19 +23,19 @@ enum ProjectScenario {
             return made
         }
         guard let made else { return }
-        try await test.check("it can be read back", "getProject") {
+        try await test.check("a project can be read back", "getProject") {
             let read = try await client.getProject(made.id)
             try test.expectEqual(read.name, name, "name")
             try test.expectEqual(read.description, made.description, "description")
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
-            try test.expectEqual(read.createdBy, "contract suite", "createdBy")
+            try test.expectEqual(read.createdBy, test.author, "createdBy")
         }
-        try await test.check("it is in the list", "listProjects") {
+        try await test.check("a new project is listed", "listProjects") {
             let page = try await client.listProjects(.init(limit: 100, orderBy: .id, direction: .descending))
             let row = try test.require(page.items.first { $0.id == made.id }, "project \(made.id) in the list")
             try test.expectEqual(row.name, name, "name")
         }
-        try await test.check("its description changes, and nothing else", "updateProject") {
+        try await test.check("an update changes only a project's description", "updateProject") {
             let answer = try await test.raw(
                 "PUT", "/projects/\(made.id)",
                 ["description": "second", "modifiedBy": "changer", "name": "another name"])
@@ -49,16 +49,23 @@ enum ProjectScenario {
             _ = try test.require(read.dateModified, "dateModified")
         }
         try await rules(made, name, test)
-        try await death(made, name, test)
+        try await UpdatedFields.projects(test).check()
+        try await deletion(made, name, test)
     }
 
     private static func rules(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
         for (title, body, word) in [
-            ("without name", ["description": "d", "createdBy": "c"], "name"),
-            ("with a blank name", ["name": "  ", "description": "d", "createdBy": "c"], "name"),
-            ("without description", ["name": .string(test.unique()), "createdBy": "c"], "description"),
+            ("without name", ["description": "d", "createdBy": .string(test.author)], "name"),
+            ("with a blank name", ["name": "  ", "description": "d", "createdBy": .string(test.author)], "name"),
+            (
+                "without description", ["name": .string(test.unique()), "createdBy": .string(test.author)],
+                "description"
+            ),
             ("without createdBy", ["name": .string(test.unique()), "description": "d"], "createdBy"),
-            ("of a name that is taken", ["name": .string(name), "description": "d", "createdBy": "c"], "\(made.id)"),
+            (
+                "of a name that is taken",
+                ["name": .string(name), "description": "d", "createdBy": .string(test.author)], "\(made.id)"
+            ),
         ] as [(String, JSON, String)] {
             try await test.check("a project \(title) is refused", "createProject") {
                 try test.expect(try await test.raw("POST", "/projects", body), status: 400, word)
@@ -76,41 +83,49 @@ enum ProjectScenario {
         try await test.check("a deletion without deletedBy is refused", "deleteProject") {
             try test.expect(try await test.raw("DELETE", "/projects/\(made.id)", [:]), status: 400, "deletedBy")
         }
-        try await test.check("refusals have changed nothing", "getProject") {
+        try await test.check("a refused request does not change the project", "getProject") {
             try test.expectEqual(try await test.client.getProject(made.id).description, "second", "description")
         }
     }
 
     /// Documented: README, Managing Projects (deleting a project deletes its jobs).
-    private static func death(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
+    private static func deletion(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
         let client = test.client
-        let death: Void? = try await test.check(
-            "deleted, it is gone, and its jobs with it", "deleteProject"
-        ) {
-            let executor = try await test.recorder.ifRouted { try await test.localExecutor(of: client) }
-            let jobs = try await test.made(
-                by: client,
-                [
-                    JobCreate(
-                        projectID: made.id, timezone: "UTC", executorID: executor,
-                        spec: "@daily", createdBy: "contract suite")
-                ])
-            let job = try test.require(jobs.first, "a job")
-            let before = try await client.listProjects(.init(limit: 1)).total
-            try await client.deleteProject(made.id, deletedBy: "contract suite")
-            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getProject(made.id) }
-            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getJob(job.id) }
-            try await test.refused(404) { () throws(Scheduler0Error) in
-                try await client.deleteProject(made.id, deletedBy: "contract suite")
-            }
-            try test.expectEqual(try await client.listProjects(.init(limit: 1)).total, before - 1, "a total of")
-            let jobsLeft = try await client.listJobs(.init(limit: 100)).items
-            try test.expect(!jobsLeft.contains { $0.projectID == made.id }, "no job of the project in the list")
+        let jobs = try await test.check("jobs can be created in two projects", "createJobs") {
+            let other = try await JobFixture(test)
+            var job = other.job()
+            job.projectID = made.id
+            let jobs = try await test.made(by: client, [job, other.job()])
+            return try (
+                own: test.require(jobs.first { $0.projectID == made.id }?.id, "a job"),
+                other: test.require(jobs.first { $0.projectID != made.id }?.id, "a job")
+            )
         }
-        guard death != nil else { return }
-        try await test.check("its name is free again", "createProject") {
+        let isDeleted = try await DeletionChecks(RowID(collection: "projects", id: made.id), test).run {
+            () throws(Scheduler0Error) in
+            try await client.deleteProject(made.id, deletedBy: "contract suite")
+        } afterReading: { () throws(Stop) in
+            guard let jobs else { return }
+            func isListed(_ job: Int64) async throws -> Bool {
+                try await client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending)).items.contains {
+                    $0.id == job
+                }
+            }
+            try await test.check("the job of a deleted project cannot be read", "getJob") {
+                _ = try await test.refused(404) { () throws(Scheduler0Error) in try await client.getJob(jobs.own) }
+            }
+            try await test.check("deleting a project deletes its jobs", "deleteProject") {
+                try test.expect(
+                    await !isListed(jobs.own), "no job of the project in the list", found: "job \(jobs.own)")
+            }
+            try await test.check("deleting a project keeps the jobs of other projects", "deleteProject") {
+                try test.expect(await isListed(jobs.other), "job \(jobs.other) in the list")
+            }
+        }
+        guard isDeleted else { return }
+        try await test.check("the name of a deleted project can be used again", "createProject") {
             let again = try await client.createProject(
-                ProjectCreate(name: name, description: "reborn", createdBy: "contract suite"))
+                ProjectCreate(name: name, description: "reborn", createdBy: test.author))
             try test.expect(again.id != made.id, "a new id", found: again.id)
             try await client.deleteProject(again.id, deletedBy: "contract suite")
         }

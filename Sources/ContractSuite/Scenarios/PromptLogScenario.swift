@@ -36,13 +36,20 @@ enum PromptLogScenario {
                 .init(search: mark, start: "2000-01-01T00:00:00Z"),
             ] {
                 let same = try await client.listPromptRequests(query)
-                try test.expect(same.items.contains { $0.id == entry.id }, "entry \(entry.id) for \(query)")
+                if same.items.contains(where: { $0.id == entry.id }) { continue }
+                throw Mismatch(
+                    expected: "entry \(entry.id), which matches the filter", found: "none",
+                    formerExpected: "entry \(entry.id) for \(query)")
             }
             for query in [
                 PromptLogQuery(provider: "nobody", search: mark), .init(model: "abacus", search: mark),
                 .init(search: mark, start: "2999-01-01T00:00:00Z"), .init(search: mark, end: "2000-01-01T00:00:00Z"),
             ] {
-                try test.expectEqual(try await client.listPromptRequests(query).total, 0, "entries for \(query):")
+                let total = try await client.listPromptRequests(query).total
+                if total == 0 { continue }
+                throw Mismatch(
+                    expected: "no entry, since none matches the filter", found: "\(total)",
+                    formerExpected: "entries for \(query): 0")
             }
             let page = try await client.listPromptRequests(.init(limit: 1, offset: 1, search: mark))
             try test.expectEqual(
@@ -57,7 +64,7 @@ enum PromptLogScenario {
                 try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
             }
         }
-        try await test.check("the old path tells the same", "listAccountPromptRequests") {
+        try await test.check("the old path returns the same log", "listAccountPromptRequests") {
             let new = try await client.listPromptRequests(.init(search: mark))
             try test.expectEqual(try await client.listAccountPromptRequests(.init(search: mark)), new, "the same log:")
         }

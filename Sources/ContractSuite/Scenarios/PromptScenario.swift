@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -40,7 +41,7 @@ enum PromptScenario {
                     "each element also a result of its own")
             }
         }
-        try await test.check("a cronExpression is a spec as it is", "createJobs") {
+        try await test.check("a prompt's cronExpression is a valid spec", "createJobs") {
             let job = try test.require(try await client.prompt(request).jobs.first, "a job configuration")
             let fixture = try await JobFixture(test)
             var create = fixture.job()
@@ -48,18 +49,32 @@ enum PromptScenario {
             let made = try await test.made(by: client, [create])
             try test.expectEqual(made.first?.spec, job.cronExpression, "spec")
         }
-        try await test.check("an answer costs one token, a refusal none", "getAccountTokens") {
-            guard let admin = test.callers.admin else { return test.recorder.skipCheck(because: SkipReason.noAdmin) }
-            let before = try await admin.getAccountTokens(test.home.account).tokens
+        try await cost(1, "an answered prompt costs one token", test) {
             _ = try await client.createJobsFromPrompt(request)
-            try test.expectEqual(try await admin.getAccountTokens(test.home.account).tokens, before - 1, "tokens")
+        }
+        try await cost(0, "a prompt that is a question costs no token", test) {
             try await test.refused(422) { () throws(Scheduler0Error) in
                 try await client.createJobsFromPrompt(PromptRequest(prompt: question))
             }
-            try await test.refused(400) { () throws(Scheduler0Error) in
-                try await client.createJobsFromPrompt(PromptRequest(prompt: " "))
-            }
-            try test.expectEqual(try await admin.getAccountTokens(test.home.account).tokens, before - 1, "tokens")
+        }
+        // The status of a blank prompt has a check of its own.
+        try await cost(0, "a blank prompt costs no token", test) {
+            _ = try await test.raw("POST", "/ai/prompt", ["prompt": " "])
+        }
+    }
+
+    private static func cost(_ tokens: Int64, _ title: String, _ test: TestContext, _ send: () async throws -> Void)
+        async throws(Stop)
+    {
+        try await test.check(title, "getAccountTokens") {
+            guard let admin = test.callers.admin else { throw test.skipped(because: SkipReason.noAdmin) }
+            let before = try await admin.getAccountTokens(test.home.account).tokens
+            try await send()
+            let spent = try await before &- admin.getAccountTokens(test.home.account).tokens
+            guard spent != tokens else { return }
+            throw Mismatch(
+                expected: "a cost of \(tokens)", found: "\(spent)", about: .value("tokens"),
+                formerExpected: "tokens \(before)")
         }
     }
 
@@ -95,7 +110,7 @@ enum PromptScenario {
         try await test.check("a prompt that is a number at \(path) is refused", operation) {
             try test.expect(try await test.raw("POST", path, ["prompt": 7]), status: 422, "prompt")
         }
-        try await test.check("answers at \(path) tell the quota", operation) {
+        try await test.check("responses at \(path) count the quota down in their headers", operation) {
             let answer = try await test.raw("POST", path, ["prompt": .string(sentence)])
             try test.expect(answer, status: 200)
             for name in ["X-RateLimit-Limit", "X-RateLimit-Remaining", "X-RateLimit-Reset"] {

@@ -9,10 +9,13 @@ enum QuotaScenario {
         guard test.callers.mayHarm else { return test.skip("quotas end", because: SkipReason.harmful) }
         guard test.callers.accounts != nil else { return test.skip("quotas end", because: SkipReason.noOwnAccount) }
         guard let party = try await test.emptyAccount(for: .quotas, tokens: 5_000) else { return }
-        guard try await test.check("an executor", nil, { try await test.localExecutor(of: party.client) }) != nil else {
+        guard
+            try await test.check(
+                "a local executor can be registered", nil, { try await test.localExecutor(of: party.client) }) != nil
+        else {
             return
         }
-        let prompt: JSON = ["prompt": .string(PromptScenario.sentence), "createdBy": "contract suite"]
+        let prompt: JSON = ["prompt": .string(PromptScenario.sentence), "createdBy": .string(test.author)]
         let conversation: JSON = [
             "messages": [["speaker": "Ann", "timestamp": "2026-03-02T09:00:00Z", "message": "Hello"]]
         ]
@@ -36,7 +39,7 @@ enum QuotaScenario {
         ] {
             guard
                 try await test.check(
-                    "1000 times \(path) is what a month has", nil,
+                    "\(path) accepts 1000 requests a month", nil,
                     {
                         try await useUp(path, body, party, test)
                     }) != nil
@@ -50,7 +53,7 @@ enum QuotaScenario {
                 }
             }
         }
-        try await test.check("the usage says so", "getAIUsage") {
+        try await test.check("the AI usage shows the exhausted quotas", "getAIUsage") {
             let usage = try await admin.getAIUsage(party.account)
             for (name, use) in [("prompts", usage.prompt), ("classifications", usage.classify)] {
                 try test.expectEqual(use?.used, 1000, "\(name) used:")

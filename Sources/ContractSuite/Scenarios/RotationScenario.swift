@@ -23,12 +23,14 @@ enum RotationScenario {
                 try test.expect(answer, status: 400, word)
             }
         }
-        try await test.check("every secret is encrypted anew, and opens as before", "rotateSecret") {
+        try await test.check("credentials still authenticate after a rotation", "rotateSecret") {
             let counts = try await admin.rotateSecret(oldSecretKey: String(repeating: "0f", count: 32))
             try test.expect(counts.credentialsRotated > 0, "credentials", found: counts.credentialsRotated)
             _ = try await test.client.listProjects()
         }
-        try await test.check("the older call does the same", "rotateCredentialSecret") {
+        try await test.check(
+            "credentials still authenticate after a rotation at the old path", "rotateCredentialSecret"
+        ) {
             let counts = try await admin.rotateCredentialSecret()
             try test.expect(counts.rotated > 0, "credentials", found: counts.rotated)
             _ = try await test.client.listProjects()

@@ -14,11 +14,11 @@ enum RoutingScenario {
                 try test.expect(type.hasPrefix("text/plain"), "content type text/plain", found: type)
             }
         }
-        try await test.check("an unknown path is not found before anyone is asked who he is") {
+        try await test.check("an unknown path is a 404 without credentials too") {
             try test.expect(try await test.raw("GET", "/nosuchthing", as: .nobody, isDocumented: false), status: 404)
         }
         for (path, method) in [
-            ("/projects", "PATCH"), ("/jobs", "DELETE"), ("/healthcheck", "POST"), ("/accounts", "GET"),
+            ("/projects", "PATCH"), ("/jobs", "PUT"), ("/healthcheck", "POST"), ("/accounts", "GET"),
         ] {
             try await test.check("\(method) \(path) is not allowed") {
                 let answer = try await test.raw(method, path, isDocumented: false)

@@ -16,7 +16,8 @@ enum Scenarios {
             PromptLogScenario.scenario,
             ScheduleScenario.scenario, SuggestionScenario.scenario, SendTimeScenario.scenario,
             IsolationScenario.scenario,
-            DeterminismScenario.scenario, ClusterScenario.scenario, BackupScenario.scenario, RotationScenario.scenario,
+            DeterminismScenario.scenario, RunScenario.scenario, WebhookScenario.scenario,
+            ClusterScenario.scenario, BackupScenario.scenario, RotationScenario.scenario,
             ClusterStateScenario.scenario,
             QuotaScenario.scenario,
         ]
@@ -26,10 +27,7 @@ enum Scenarios {
         for wanted in options.only + options.except where !all.contains(where: { $0.name.hasPrefix(wanted) }) {
             throw CouldNotRun("unknown scenario \"\(wanted)\"; --list names them all")
         }
-        var scenarios = all.filter { scenario in
-            (options.only.isEmpty || options.only.contains { scenario.name.hasPrefix($0) })
-                && !options.except.contains { scenario.name.hasPrefix($0) }
-        }
+        var scenarios = all.filter { options.selects($0.name) }
         guard !scenarios.isEmpty else { throw CouldNotRun("--only and --except select no scenario") }
         guard options.seed != 0 else { return scenarios }
         let first = scenarios.removeFirst()

@@ -9,7 +9,7 @@ enum ScheduleScenario {
             return test.skip("a sentence becomes jobs", "scheduleFromPrompt", because: SkipReason.noOwnAccount)
         }
         guard let party = try await test.emptyAccount(for: .schedules, tokens: 100) else { return }
-        try await test.check("without executors there is a conflict", "scheduleFromPrompt") {
+        try await test.check("scheduling in an account without executors is a 409", "scheduleFromPrompt") {
             try await test.refused(409, "executor") { () throws(Scheduler0Error) in
                 try await party.client.scheduleFromPrompt(request(test))
             }
@@ -20,15 +20,15 @@ enum ScheduleScenario {
 
     private static func request(_ test: TestContext) -> ScheduleRequest {
         ScheduleRequest(
-            prompt: PromptScenario.sentence, createdBy: "contract suite", timezone: "Europe/Berlin",
+            prompt: PromptScenario.sentence, createdBy: test.author, timezone: "Europe/Berlin",
             project: ScheduleProject(name: test.unique(), description: "from a sentence"))
     }
 
     private static func success(_ party: Caller, _ test: TestContext) async throws(Stop) {
         let client = party.client
-        try await test.check("the only executor is taken, the project made, the job there", "scheduleFromPrompt") {
+        try await test.check("scheduling creates the project and a job for the only executor", "scheduleFromPrompt") {
             let executor = try await client.registerLocalExecutor(
-                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
             let asked = request(test)
             let result = try await client.scheduleFromPrompt(asked)
             try test.expectEqual(result.executorMatchedBy, "only", "executorMatchedBy")
@@ -46,13 +46,13 @@ enum ScheduleScenario {
         }
         try await test.check("a pinned executor is taken, unless it is unknown", "scheduleFromPrompt") {
             let second = try await client.registerLocalExecutor(
-                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
             var asked = request(test)
             asked.executorID = second.id
             let result = try await client.scheduleFromPrompt(asked)
             try test.expectEqual(result.executorMatchedBy, "pinned", "executorMatchedBy")
             try test.expectEqual(result.executor?.id, second.id, "the executor")
-            asked.executorID = 999_999_999
+            asked.executorID = RowID.unknown
             try await test.refused(404, "999999999") { () throws(Scheduler0Error) in
                 try await client.scheduleFromPrompt(asked)
             }
@@ -62,17 +62,23 @@ enum ScheduleScenario {
     private static func refusals(_ party: Caller, _ test: TestContext) async throws(Stop) {
         guard
             let executor = try await test.check(
-                "an executor to schedule on", "registerLocalExecutor",
+                "a local executor can be registered", "registerLocalExecutor",
                 {
                     try await test.localExecutor(of: party.client)
                 })
         else { return }
         for (title, status, body, word) in [
             ("without createdBy", 400, ["prompt": .string(PromptScenario.sentence)], "createdBy"),
-            ("without prompt", 400, ["createdBy": "c"], "prompt"),
-            ("in an unknown timezone", 400, ["prompt": "daily", "createdBy": "c", "timezone": "Mars/Olympus"], "Mars"),
-            ("from a question", 422, ["prompt": .string(PromptScenario.question), "createdBy": "c"], ""),
-            ("from a number", 422, ["prompt": 7, "createdBy": "c"], "prompt"),
+            ("without prompt", 400, ["createdBy": .string(test.author)], "prompt"),
+            (
+                "in an unknown timezone", 400,
+                ["prompt": "daily", "createdBy": .string(test.author), "timezone": "Mars/Olympus"], "Mars"
+            ),
+            (
+                "from a question", 422,
+                ["prompt": .string(PromptScenario.question), "createdBy": .string(test.author)], ""
+            ),
+            ("from a number", 422, ["prompt": 7, "createdBy": .string(test.author)], "prompt"),
         ] as [(String, Int, JSON, String)] {
             try await test.check("a schedule \(title) is refused", "scheduleFromPrompt") {
                 // The request names a valid executor, so that only the field under test is wrong.

@@ -16,11 +16,12 @@ enum ScopeScenario {
                 }
                 try await test.check("\(operation.id) needs \(scope), and \(wrong) is not enough", operation.id) {
                     let answer = try await test.raw(
-                        operation.method, operation.path(), operation.takesBody ? [:] : nil, as: .client(party.client))
+                        operation.method, operation.path(), operation.invalidBody, as: .client(party.client))
                     try test.expect(answer, status: 403, "scope: \(scope)")
                 }
             }
             try await enough(scope, operation, test)
+            try await ownAccount(operation, test)
         }
         try await grants(test)
     }
@@ -33,15 +34,29 @@ enum ScopeScenario {
             else { continue }
             try await test.check("\(operation.id) is allowed with \(right)", operation.id) {
                 let answer = try await test.raw(
-                    operation.method, operation.path(), operation.takesBody ? [:] : nil, as: .client(party.client))
+                    operation.method, operation.path(), operation.invalidBody, as: .client(party.client))
                 try test.expect(
                     ![401, 403].contains(answer.status), "neither 401 nor 403", found: answer.status, about: .success)
             }
         }
     }
 
+    /// The real server rejects an admin key for any account but its own, so an unknown ID does not show that it works.
+    private static func ownAccount(_ operation: Operation, _ test: TestContext) async throws(Stop) {
+        let isHarmless = operation.method == "GET" || operation.takesBody && test.callers.ownsHome
+        guard operation.pathTemplate.hasPrefix("/accounts/{id}"), isHarmless, let admin = test.callers.scoped[.admin]
+        else { return }
+        try await test.check("\(operation.id) is allowed with admin in the key's own account", operation.id) {
+            let response = try await test.raw(
+                operation.method, operation.path(id: "\(admin.account)"), operation.invalidBody,
+                as: .client(admin.client))
+            try test.expect(
+                ![401, 403].contains(response.status), "neither 401 nor 403", found: response.status, about: .success)
+        }
+    }
+
     private static func grants(_ test: TestContext) async throws(Stop) {
-        try await test.check("scope admin is not for everyone to grant", "createCredential") {
+        try await test.check("a key without scope admin cannot grant it", "createCredential") {
             try await test.refused(403, "admin") { () throws(Scheduler0Error) in
                 try await test.home.client.createCredential(
                     CredentialCreate(createdBy: test.author, scopes: [.read, .admin]))

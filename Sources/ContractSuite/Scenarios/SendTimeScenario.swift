@@ -10,7 +10,7 @@ enum SendTimeScenario {
             recipients: [SendTimeParty(timezone: "Europe/Berlin", id: "ann")],
             sender: SendTimeParty(timezone: "America/New_York", id: "bob"))
         request.options.referenceTime = "2026-03-02T09:00:00Z"
-        try await test.check("three times, the best first, all in the window", "suggestSendTimes") { [request] in
+        try await test.check("three future times are suggested, the best first", "suggestSendTimes") { [request] in
             let times = try await test.client.suggestSendTimes(request)
             try test.expectEqual(times.referenceTime, request.options.referenceTime, "reference_time")
             try test.expectEqual(times.suggestions.count, 3, "suggestions:")
@@ -24,7 +24,7 @@ enum SendTimeScenario {
                 try test.expectEqual(suggestion.recipientLocalTimes.map(\.recipientID), ["ann"], "recipients")
             }
         }
-        try await test.check("the same question has the same answer", "suggestSendTimes") { [request] in
+        try await test.check("the same request gets the same suggestions", "suggestSendTimes") { [request] in
             let first = try await test.client.suggestSendTimes(request)
             let second = try await test.client.suggestSendTimes(request)
             try test.expectEqual(second.suggestions, first.suggestions, "suggestions")
@@ -45,7 +45,7 @@ enum SendTimeScenario {
             ),
             (["recipients": .array((0..<101).map { _ in ["timezone": "UTC"] })], "TOO_MANY_RECIPIENTS"),
         ] as [(JSON, String)] {
-            try await test.check("\(code): \(body.text.prefix(60))", "suggestSendTimes") {
+            try await test.check("the code \(code) is returned for \(body.text.prefix(60))", "suggestSendTimes") {
                 let answer = try test.expect(try await test.raw("POST", "/ai/suggestions/time", body), status: 400)
                 try test.expectEqual(answer.data["code"]?.stringValue, code, "code")
             }

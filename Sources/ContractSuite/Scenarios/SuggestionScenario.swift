@@ -15,7 +15,7 @@ enum SuggestionScenario {
                     speaker: Person(id: "bob", displayName: "Bob", timezone: "UTC"),
                     timestamp: "2026-03-02T09:05:00Z", message: "Thanks!", id: "m2"),
             ], conversationID: "c-1")
-        try await test.check("a promise is a commitment", "analyzeSuggestions") {
+        try await test.check("a promise in a conversation is suggested as a commitment", "analyzeSuggestions") {
             let analysis = try await test.client.analyzeSuggestions(conversation)
             try test.expectEqual(analysis.conversationID, "c-1", "conversation_id")
             let found = try test.require(analysis.suggestions.first, "a suggestion")
@@ -25,7 +25,7 @@ enum SuggestionScenario {
             try test.expectEqual(found.temporal?.dueAt?.instant, due.instant, "due_at")
             try test.expectEqual(analysis.obligations.first?.suggestionID, found.id, "the obligation's suggestion")
         }
-        try await test.check("the old path says the same", "analyzeConversation") {
+        try await test.check("the old path returns the same suggestions", "analyzeConversation") {
             let new = try await test.client.analyzeSuggestions(conversation)
             let old = try await test.client.analyzeConversation(conversation)
             try test.expectEqual(old.suggestions, new.suggestions, "suggestions")

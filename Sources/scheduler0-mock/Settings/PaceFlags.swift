@@ -4,7 +4,9 @@ import MockServer
 
 /// The options of `contract` and `calibrate` that set how fast requests are sent and how long they may take.
 struct PaceFlags: ParsableArguments {
-    @Option(help: ArgumentHelp("Timeout for each request. (default: 60)", valueName: "seconds"))
+    @Option(
+        help: ArgumentHelp(
+            "The longest wait for a response, an async task or a run that is due. (default: 60)", valueName: "seconds"))
     var timeout: Seconds?
 
     @Option(help: ArgumentHelp("Maximum number of requests per second.", valueName: "number"))

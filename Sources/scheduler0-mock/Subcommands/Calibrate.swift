@@ -65,7 +65,6 @@ struct Calibrate: ParsableCommand {
     private func calibration(_ environment: Environment) throws -> Calibration {
         var options = try pace.options(environment)
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
-        options.taskTimeout = options.timeout
         let suite = Suite(
             target: try server.target(environment), options: options,
             document: try APIDocument.forCommand().contract, wall: { WallClock().now })

@@ -55,13 +55,16 @@ struct Contract: ParsableCommand {
 
     @OptionGroup var pace: PaceFlags
 
+    @OptionGroup var webhooks: WebhookFlags
+
     @Option(help: ArgumentHelp("Seed for scenario order and test data. (default: 0)", valueName: "number"))
     var seed: UInt64?
 
     @Flag(
         help: """
-            Also run destructive checks: rotate secrets, restore backups, remove cluster nodes, exhaust quotas \
-            and send requests that can crash a handler. By default they run only if the API under test is proven to be this mock.
+            Also run destructive checks: rotate secrets, restore backups, remove cluster nodes, exhaust quotas, \
+            send requests that can crash a handler, and use the executions and delete the old log rows of your own \
+            account. By default they run only if the API under test is proven to be this mock.
             """)
     var mayHarm = false
 
@@ -90,6 +93,7 @@ struct Contract: ParsableCommand {
         let environment = Environment.ofProcess
         let destinations = try reports.destinations(environment)
         if let path = try environment.value(har.first, "har") {
+            _ = try webhooks.listen(environment, isNeeded: false)
             return try check(har: path, destinations, environment)
         }
         if case let api = try document.api.chosen(environment), api != .standard {
@@ -99,8 +103,12 @@ struct Contract: ParsableCommand {
         }
         let target = try server.target(environment)
         let (contract, source) = try document.document(environment)
+        var options = try options(environment)
+        let receiver = try webhooks.listen(environment, isNeeded: options.selects("webhooks"))
+        defer { withExtendedLifetime(receiver) {} }
+        options.inbox = receiver?.inbox
         let suite = Suite(
-            target: target, options: try options(environment), document: contract, source: source,
+            target: target, options: options, document: contract, source: source,
             wall: { WallClock().now })
         let (report, isInterrupted) = try Interruptible.run { progress in
             do throws(CouldNotRun) {

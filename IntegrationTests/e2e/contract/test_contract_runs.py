@@ -1,0 +1,73 @@
+"""The scenarios `runs` and `webhooks` from the command line. Tests/ContractSuiteTests has their rules."""
+
+import json
+import socket
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timedelta, timezone
+
+from support.cluster_stand_in import OPERATOR, Request, gateway, mock, rows, run
+
+LISTEN = ["--webhook-listen", "127.0.0.1:0"]
+
+
+def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_path):
+    def check(scenario, profile, seconds):
+        now = (datetime.now(timezone.utc) + timedelta(seconds=seconds)).isoformat(timespec="seconds")
+        accounts = [{"id": 1}, {"id": 2, "name": "contract suite: runs", "executionCount": 0}]
+        seed = tmp_path / f"{scenario}-{profile}.json"
+        seed.write_text(json.dumps({"clock": {"mode": "ticking", "now": now}, "accounts": accounts}))
+        with mock(profile=profile, seed_file=seed, no_admin=True) as url, gateway(lambda r: r.send(url)) as front:
+            options = ["--only", scenario, "--profile", profile, *LISTEN]
+            result = run("contract", "--base-url", front.url, *OPERATOR, *options)
+            assert not any(rows(url, 2).values())
+        assert result.returncode == 0 and " 0 failed, 0 skipped" in result.stdout, result.stdout
+        assert ("not checked: whether jobs run" in result.stdout) == (scenario == "webhooks")
+        for job in (job for r in front.requests if (r.method, r.path) == ("POST", "/jobs") for job in json.loads(r.body)):
+            start, end = (datetime.fromisoformat(job[name]) for name in ("startDate", "endDate"))
+            assert end - start < timedelta(minutes=1)
+
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(check, ["runs", "runs", "webhooks", "webhooks"], ["documented", "server"] * 2, [90, -90, -90, 90]))
+
+
+def test_a_frozen_clock_is_a_reason_to_skip_and_is_not_moved():
+    with mock(clock="frozen") as url:
+        before = Request("GET", "/__admin/clock", {}).send(url).body
+        result = run("contract", "--base-url", url, *OPERATOR, "--only", "runs,webhooks")
+        assert Request("GET", "/__admin/clock", {}).send(url).body == before
+    assert result.returncode == 0 and "needs --webhook-listen" in result.stdout
+    assert result.stdout.endswith("not checked: whether jobs run (the server's clock stands still)\n")
+
+
+def test_a_busy_port_is_an_error_before_any_request():
+    with gateway(lambda request: None) as front:
+        result = run("contract", "--base-url", front.url, *OPERATOR, "--webhook-listen", front.url.split("//")[1])
+    assert (result.returncode, front.requests) == (2, [])
+    assert result.stderr.startswith("scheduler0-mock: --webhook-listen: ")
+
+
+def test_webhooks_that_do_not_arrive_are_one_finding_with_the_url():
+    with mock() as url, socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        address = f"127.0.0.1:{closed.getsockname()[1]}/hooks"
+        options = ["--only", "webhooks", "--timeout", 3, *LISTEN, "--webhook-url", f"http://me:hunter2@{address}"]
+        result = run("contract", "--base-url", url, *OPERATOR, *options, "--report", "json=-")
+    (finding,) = json.loads(result.stdout)["findings"]
+    assert finding["sentence"] == f"no webhook has arrived at http://{address} within 3 s"
+    assert result.returncode == 1 and "hunter2" not in result.stdout + result.stderr
+
+
+def test_the_listener_accepts_only_the_paths_of_its_run():
+    statuses = []
+    with mock(clock="frozen") as url:
+
+        def respond(request):
+            if (request.method, request.path) == ("POST", "/executors") and not statuses:
+                listener, token, name = json.loads(request.body)["webhookUrl"].rsplit("/", 2)
+                for path in ("/", "/__admin/state", f"/{token[1:]}/{name}", f"/{token}/{name}"):
+                    statuses.append(Request("POST", path, {}, b"{}").send(listener).status)
+            return request.send(url)
+
+        with gateway(respond) as front:
+            run("contract", "--base-url", front.url, *OPERATOR, "--only", "webhooks", *LISTEN)
+    assert statuses == [404, 404, 404, 200]

@@ -1,0 +1,122 @@
+import CivilTime
+import ContractReport
+import Scheduler0API
+import Scheduler0Client
+
+/// Checks in the execution log that jobs run when they should, and only then. A failed run counts as a run.
+struct RunScenario: Sendable {
+    private let test: TestContext
+    private let jobs: [RunJobs: [Job]]
+    private let log: RunLog
+
+    static let scenario = Scenario("runs", "jobs run when they are due, and only then") { test async throws(Stop) in
+        let runs = try await test.check("jobs that are due run", "listExecutions") { try await RunScenario(test) }
+        try await runs?.checkWhatMustRun()
+        try await runs?.checkWhatMustNotRun()
+    }
+
+    /// Why the report says nothing about running, or nil if it does.
+    static func whyUnchecked(in report: Report) -> String? {
+        let checks = report.checks.filter { $0.scenario == scenario.name }
+        guard let first = checks.first else { return "the scenario runs was not selected" }
+        guard checks.count == 1, case .skipped(let reason) = first.outcome else { return nil }
+        return reason
+    }
+
+    /// Creates the jobs and waits for their runs.
+    private init(_ home: TestContext) async throws {
+        let test = try await Timeline.context(home, executions: RunJobs.maximumRuns)
+        let executor = try await test.client.createExecutor(
+            ExecutorCreate(
+                name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadURL,
+                webhookMethod: "POST"))
+        let (timeline, jobs) = try await Timeline.begin(test) {
+            try await RunJobs.create(on: $0, executor: executor.id)
+        }
+        func isComplete(_ log: RunLog) -> Bool {
+            jobs.allSatisfy { kind, jobs in jobs.allSatisfy { log.runCount(of: $0) >= kind.awaitedRuns } }
+        }
+        let deadline = timeline.deadline(after: RunJobs.witnessSecond)
+        let log = try await test.poll(deadline: deadline, { try await RunLog(of: timeline) }, until: isComplete)
+        if !isComplete(log) { try await timeline.requireClock(past: RunJobs.witnessSecond) }
+        guard jobs.contains(where: { $0.key.awaitedRuns > 0 && $0.value.contains { log.runCount(of: $0) > 0 } }) else {
+            throw log.mismatch(
+                "runs in the execution log",
+                found: "none \(test.timeoutText) after they were due (see --timeout, and the account's quota)")
+        }
+        self.test = test
+        self.jobs = jobs
+        self.log = log
+    }
+
+    private func checkWhatMustRun() async throws(Stop) {
+        let rules: [(title: String, subject: String, kinds: [RunJobs])] = [
+            ("a job with a cron spec runs repeatedly", "the recurring job", [.cron]),
+            ("a job with @every runs repeatedly", "the job with @every", [.interval]),
+            ("a spec is read in the job's time zone", "the job in Asia/Kathmandu", [.zoned]),
+            ("a one-time job runs", "each one-time job", [.oneTime, .witness]),
+            ("every job of a batch runs", "each job of the batch", [.batch]),
+            ("a job still runs after an update", "the updated job", [.updated]),
+        ]
+        for rule in rules {
+            try await test.check(rule.title, "listExecutions") {
+                for kind in rule.kinds {
+                    guard let job = all(kind).first(where: { log.runCount(of: $0) < kind.awaitedRuns }) else {
+                        continue
+                    }
+                    try requireWorkingBasis(of: kind)
+                    throw log.mismatch(
+                        "\(kind.awaitedRuns == 1 ? "a run" : "\(kind.awaitedRuns) runs") of \(rule.subject)",
+                        found: "\(log.runCount(of: job)) of job \(job.id) after waiting \(test.timeoutText)")
+                }
+            }
+        }
+    }
+
+    /// A zone, a batch or an update is not to blame if the same job does not run without it.
+    private func requireWorkingBasis(of kind: RunJobs) throws {
+        let bases: [RunJobs: RunJobs] = [.zoned: .cron, .batch: .oneTime, .updated: .oneTime]
+        guard let basis = bases[kind], all(basis).contains(where: { log.runCount(of: $0) < basis.awaitedRuns }) else {
+            return
+        }
+        throw test.skipped(because: "a simpler job has not run either")
+    }
+
+    private func checkWhatMustNotRun() async throws(Stop) {
+        try await expectAtMost(
+            1, "a one-time job runs only once", "one run of a one-time job", all(.oneTime, .batch, .updated))
+        try await expectAtMost(0, "an inactive job does not run", "no run of the inactive job", all(.inactive))
+        try await expectAtMost(0, "a job that was made inactive does not run", "no run after the update", all(.paused))
+        try await expectAtMost(0, "a deleted job does not run", "no run of the deleted job", all(.deleted))
+        try await expectAtMost(2, "no job runs after its endDate", "at most the 2 runs up to endDate", all(.ending))
+        try await test.check("no job runs before its startDate", "listExecutions") {
+            for job in RunJobs.allCases.flatMap({ all($0) }) {
+                // The clocks of a cluster's nodes differ slightly.
+                guard let start = job.startDate?.instant,
+                    let first = log.attempts(of: job).compactMap(\.dateCreated?.instant).min(),
+                    first < start - .seconds(1)
+                else { continue }
+                throw log.mismatch(
+                    "no run before startDate", found: "one of job \(job.id) at \(first), before \(start)")
+            }
+        }
+        try await expectAtMost(
+            1, "a job runs only when its spec says so", "the one run that matches the spec", all(.sparse))
+    }
+
+    private func expectAtMost(_ limit: Int, _ title: String, _ expected: String, _ jobs: [Job]) async throws(Stop) {
+        try await test.check(title, "listExecutions") {
+            if let job = jobs.first(where: { log.runCount(of: $0) > limit }) {
+                throw log.mismatch(expected, found: "\(log.runCount(of: job)) of job \(job.id)")
+            }
+            try requireWitness()
+        }
+    }
+
+    private func requireWitness() throws {
+        guard all(.witness).contains(where: { log.runCount(of: $0) == 0 }) else { return }
+        throw test.skipped(because: "a job that was due later has not run either")
+    }
+
+    private func all(_ kinds: RunJobs...) -> [Job] { kinds.flatMap { jobs[$0] ?? [] } }
+}

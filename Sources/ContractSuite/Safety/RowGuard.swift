@@ -1,0 +1,157 @@
+import ContractReport
+import HTTPSyntax
+import Scheduler0Client
+import Synchronization
+import WireJSON
+
+/// A request that ``RowGuard`` has permitted. The recorder transmits nothing else.
+struct PermittedRequest {
+    let request: TransportRequest
+
+    fileprivate init(_ request: TransportRequest) { self.request = request }
+}
+
+/// Keeps the suite from changing a row that it has not created.
+///
+/// An ID in a response is only a claim. A write may name a row once the suite has read it and found its mark there.
+struct RowGuard {
+    /// What the guard has read so far.
+    struct Memory {
+        fileprivate var own: Set<RowID> = []
+        /// The account in which each row was found to be the suite's.
+        fileprivate var accounts: [RowID: String] = [:]
+        /// For each account, the rows with ``RowID/unknown`` that were not found.
+        fileprivate var unused: [String?: Set<RowID>] = [:]
+
+        func wasOwn(_ row: RowID) -> Bool { accounts[row] != nil }
+
+        /// After a restore, the server can give the IDs of the lost rows to other people's.
+        mutating func noteRestore() { own = [] }
+    }
+
+    enum Verdict {
+        case own, foreign, missing, unreadable
+    }
+
+    let recorder: Recorder
+    let timeout: Duration
+
+    /// Throws, and ends the current check, if the request is a write that names a row which is not the suite's.
+    func permit(_ request: TransportRequest) async throws(TransportError) -> PermittedRequest {
+        guard !["GET", "HEAD", "OPTIONS"].contains(request.method) else { return PermittedRequest(request) }
+        let account = request.headers["X-Account-ID"]
+        var rows = RowID.named(by: request)
+        // The suite may add rows to the account that the user gave, and it starts cluster tasks in account 1.
+        if let id = account.flatMap({ Int64($0) }), id > 1, id != recorder.target.account {
+            rows.append(RowID(collection: "accounts", id: id))
+        }
+        for row in rows {
+            if row.id == RowID.unknown {
+                try await requireUnused(row, in: account)
+            } else if case let verdict = await verdict(on: row, in: account), verdict != .own {
+                throw Task.isCancelled ? .cancelled : refusal(of: row, verdict)
+            }
+        }
+        return PermittedRequest(request)
+    }
+
+    /// Reads the rows that a response presents as new, so that a wrong ID is reported with the response that gave it.
+    func confirmRows(createdBy request: TransportRequest, _ response: TransportResponse) async throws(TransportError) {
+        guard request.method == "POST" || request.url.contains("/async-tasks/") else { return }
+        for row in RowID.created(by: request, RawResponse(response)) {
+            let verdict = await verdict(on: row, in: request.headers["X-Account-ID"])
+            // Rows that cannot be read now are read before their first change.
+            if verdict == .unreadable { return }
+            if verdict != .own { throw refusal(of: row, verdict) }
+        }
+    }
+
+    func verdict(on row: RowID, in account: String?) async -> Verdict {
+        let (isKnown, home) = recorder.state.withLock { ($0.guarded.own.contains(row), $0.guarded.accounts[row]) }
+        if isKnown { return .own }
+        let reader = reader(of: row, in: home ?? account)
+        let reading = await reader.read(row)
+        if case .row(let fields) = reading { return await verdict(on: row, fields, reader) }
+        // A server whose GET of one row is broken may still list it.
+        if row.collection != "accounts", recorder.end == nil {
+            let rows = await reader.list(row.collection) { $0.contains { CreatedRows.id(of: $0) == row.id } }
+            if let fields = rows?.first(where: { CreatedRows.id(of: $0) == row.id }) {
+                return await verdict(on: row, fields, reader)
+            }
+        }
+        if case .missing = reading { return .missing }
+        return .unreadable
+    }
+
+    /// Whether a row has this run's mark in a field that the suite sets when it creates the row.
+    func isMarked(_ fields: JSON) -> Bool {
+        ["name", "createdBy"].contains { fields[$0]?.stringValue?.contains(recorder.runMark) == true }
+    }
+
+    private func verdict(on row: RowID, _ fields: JSON, _ reader: RowReader) async -> Verdict {
+        guard await isOwn(row, fields, reader) else { return .foreign }
+        recorder.state.withLock { state in
+            state.guarded.own.insert(row)
+            state.guarded.accounts[row] = reader.account
+        }
+        return .own
+    }
+
+    private func isOwn(_ row: RowID, _ fields: JSON, _ reader: RowReader) async -> Bool {
+        func isInOwn(_ collection: String, _ field: String) async -> Bool {
+            guard let id = fields[field]?.intValue else { return false }
+            return await verdict(on: RowID(collection: collection, id: id), in: reader.account) == .own
+        }
+        // Accounts cannot be deleted, so all runs share them.
+        if row.collection == "accounts" {
+            return SuiteAccounts.Purpose.allCases.contains { fields["name"] == .string($0.name) }
+        }
+        if isMarked(fields) { return true }
+        let author = fields["createdBy"]?.stringValue ?? ""
+        // A run that was killed leaves rows, which a later one may remove from the suite's own accounts.
+        if author.hasPrefix(Recorder.anyAuthor), !recorder.target.staysInAccount {
+            return await isInOwn("accounts", "accountId")
+        }
+        // Jobs and credentials have no name, so without `createdBy` they cannot carry the mark.
+        guard author.isEmpty else { return false }
+        if row.collection == "jobs" { return await isInOwn("projects", "projectId") }
+        guard let key = fields["apiKey"]?.stringValue, key != recorder.target.key?.key,
+            let issued = recorder.state.withLock({ $0.credentials.authentication(of: key) })
+        else { return false }
+        return await reader.authenticates(issued)
+    }
+
+    private func requireUnused(_ row: RowID, in account: String?) async throws(TransportError) {
+        if recorder.state.withLock({ $0.guarded.unused[account]?.contains(row) == true }) { return }
+        let reader = reader(of: row, in: account ?? recorder.target.account.map { String($0) })
+        if case .row = await reader.read(row) {
+            let reason = "needs an unused ID, but the server has \(row)"
+            recorder.skipCheck(because: reason)
+            throw .unreachable(reason)
+        }
+        recorder.state.withLock { _ = $0.guarded.unused[account, default: []].insert(row) }
+    }
+
+    private func reader(of row: RowID, in account: String?) -> RowReader {
+        guard row.collection == "accounts" else {
+            return RowReader(recorder: recorder, account: account, timeout: timeout)
+        }
+        // The operator reads an account without the header, and a key with that of its own account.
+        let own = recorder.target.operatorLogin == nil ? recorder.target.account : nil
+        return RowReader(recorder: recorder, account: own.map { String($0) }, timeout: timeout)
+    }
+
+    private func refusal(of row: RowID, _ verdict: Verdict) -> TransportError {
+        let found =
+            switch verdict {
+            case .own, .foreign: "does not have this run's mark"
+            case .missing: "does not exist"
+            case .unreadable: "cannot be read"
+            }
+        return recorder.obstruct(
+            cause: "a new row is not the suite's",
+            "the server named \(row) as a row that the suite had created, but it \(found); the suite left it alone",
+            advice: "check the ID in the response; this run's rows have \(recorder.runMark) in name or createdBy",
+            expectation: .init(expected: "the ID of the new row", found: "\(row)", about: .ownRows))
+    }
+}

@@ -1,0 +1,90 @@
+import CivilTime
+import ContractReport
+import OpenAPIContract
+import WireJSON
+
+/// Sets each field that the OpenAPI document gives an update, and reads it back.
+struct UpdatedFields {
+    /// How one field is updated.
+    struct Change {
+        let value: JSON
+        /// Other fields that must change with it.
+        var companions: JSONObject = [:]
+        /// A secret is never read back, or only as a mask.
+        var isSecret = false
+    }
+
+    let test: TestContext
+    let operationID: String
+    /// The fields that every update sends with their stored values, because some servers need them.
+    var repeated: [String] = []
+    /// Returns the path of a row in which the field can be set.
+    let row: (_ field: String) async throws -> String
+    /// Returns a valid new value for a field of the stored row, or nil to leave the choice to the field's schema.
+    let change: (_ field: String, _ stored: JSON) async throws -> Change?
+
+    /// The fields in which a server records any update.
+    private static let traces = ["modifiedBy", "dateModified", "archivedBy", "date_modified", "date_created"]
+
+    func check() async throws(Stop) {
+        guard let schema = test.document.operation(id: operationID)?.requestBody?.content.first?.schema else { return }
+        let fields = Set(SchemaOutline(schema, depth: 1).fields.keys)
+        // AI settings take each field in camelCase too, which has a check of its own.
+        let aliases = fields.filter { $0.contains("_") }.map { $0.replacing("_", with: "") }
+        for field in fields.sorted() where !aliases.contains(field.lowercased()) {
+            let result = try await test.check("\(operationID) stores \(field)", operationID) {
+                try await update(field, schema, needsAuthor: fields.contains("modifiedBy"))
+            }
+            guard let result else { continue }
+            try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
+                try ConsistencyScenario.compare(
+                    result.after, result.before, "the other fields to stay", result.source,
+                    except: result.changed + Self.traces)
+            }
+        }
+    }
+
+    private func update(_ field: String, _ schema: Schema, needsAuthor: Bool) async throws -> (
+        before: JSON, after: JSON, changed: [String], source: Recorder.Recorded?
+    ) {
+        let path = try await row(field)
+        let before = try test.expect(try await test.raw("GET", path), status: 200).data
+        var body = JSONObject(repeated.compactMap { name in before[name].map { (name, $0) } })
+        if needsAuthor { body["modifiedBy"] = "changer" }
+        let known = field == "modifiedBy" ? Change(value: .string(test.unique())) : try await change(field, before)
+        let change = try known ?? guess(field, in: body, schema, stored: before)
+        body[field] = change.value
+        for (name, value) in change.companions { body[name] = value }
+        let response = try await test.raw("PUT", path, .object(body))
+        test.recorder.ignoreReturnedRow()
+        if known == nil, (400..<500).contains(response.status) { throw noValue(for: field) }
+        try test.expect(response, status: 200)
+        if change.isSecret { test.recorder.keepSecret(change.value.stringValue ?? "", "an updated secret") }
+        let after = try test.expect(try await test.raw("GET", path), status: 200).data
+        if known == nil, after[field] == nil { throw test.skipped(because: "the server does not return \(field)") }
+        let stored = after.field(field)
+        if change.isSecret {
+            // Executors leave their secrets out, and AI settings mask theirs.
+            if path.hasSuffix("settings") { try test.expectEqual(stored, "•", field) }
+        } else if let date = change.value.instant {
+            try test.expectEqual(stored.instant, date, field)
+        } else {
+            try test.expectEqual(stored, change.value, field)
+        }
+        return (before, after, [field] + change.companions.keys, response.source)
+    }
+
+    /// Finds a value for a field that only the user's document has.
+    private func guess(_ field: String, in body: JSONObject, _ schema: Schema, stored: JSON) throws -> Change {
+        let values: [JSON] = ["changed", 2, 1, true, false, ["changed"]]
+        let value = values.first {
+            $0 != stored[field] && schema.isValid(.object(JSONObject(body.members + [(field, $0)])))
+        }
+        guard let value else { throw noValue(for: field) }
+        return Change(value: value)
+    }
+
+    private func noValue(for field: String) -> any Error {
+        test.skipped(because: "the suite knows no valid value for \(field)")
+    }
+}

@@ -1,0 +1,65 @@
+import CivilTime
+import MockServer
+import Scheduler0Client
+import WireJSON
+
+/// What a correct server may do differently from the mock.
+enum Variations {
+    static let all: [Mutation] = (others + reworded + running).map { $0.that(.passes) }
+
+    private static let others: [Mutation] = [
+        Mutation(
+            "equal dates are listed by ascending ID", sees: "paging", of: ["listJobs"],
+            .response { call, response in
+                guard !call.request.url.contains("orderBy"), var json = try? JSON.parse(response.body) else { return }
+                json.edit("/data/jobs") { jobs in
+                    .array((jobs.arrayValue ?? []).reversed().sorted { date(of: $0) > date(of: $1) })
+                }
+                response.body = json.serialized()
+            }),
+        Mutation("reported runs reach the log late", sees: "local-executors", of: ["listExecutions"], lag(1)),
+        Mutation("the totals lag", sees: "local-executors", of: ["getExecutionTotals"], .late),
+    ]
+
+    private static let reworded: [Mutation] = ["scopes", "jobs", "paging", "prompts"].map { scenario in
+        Mutation(
+            "the errors of \(scenario) are reworded", sees: scenario,
+            .response { _, response in
+                guard response.status >= 400, var json = try? JSON.parse(response.body) else { return }
+                json.edit("/data") { $0.stringValue == nil ? $0 : "no" }
+                response.body = json.serialized()
+            })
+    }
+
+    private static let running: [Mutation] =
+        ["runs", "webhooks"].flatMap { scenario in
+            [
+                Mutation("the log of \(scenario) lags", sees: scenario, of: ["listExecutions"], lag(5)),
+                Mutation(
+                    "the jobs of \(scenario) are stored slowly", sees: scenario, of: ["createJobs"],
+                    .relay { request, send in
+                        try await Task.sleep(for: .milliseconds(scenario == "runs" ? 300 : 700))
+                        return try await send(request)
+                    }),
+            ]
+        } + [
+            Mutation(
+                "every run is logged twice", sees: "runs", of: ["listExecutions"],
+                .json(200) { json in
+                    guard json["data"]?["offset"] == 0, json["data"]?["total"]?.intValue ?? 0 <= 100 else { return }
+                    json.edit("/data/executions") { .array(($0.arrayValue ?? []).flatMap { [$0, $0] }) }
+                }),
+            Mutation("every webhook comes twice", sees: "webhooks", .webhook { [$0, $0] }),
+        ]
+
+    private static func lag(_ seconds: Int64) -> Mutation.Kind {
+        .request { request in
+            request.url += "&endDate=\((WallClock().now - .seconds(seconds)).rfc3339())"
+            return true
+        }
+    }
+
+    private static func date(of row: JSON) -> Instant {
+        row["dateCreated"]?.stringValue.flatMap(Instant.init(rfc3339:)) ?? .epoch
+    }
+}

@@ -1,0 +1,72 @@
+import Scheduler0Client
+import WireJSON
+
+/// Writes that look right in their response, and faults that lie beside a quirk of the real server.
+enum WriteMutations {
+    static let all: [Mutation] = lostFields + resets + besideQuirks
+
+    private static let lostFields: [Mutation] =
+        ["timezone", "timezoneOffset", "executorId", "data", "startDate", "endDate", "retryMax", "status"].map {
+            lost($0, "updateJob", "jobs")
+        }
+        + [
+            "name", "description", "tags", "cloudProvider", "region", "cloudResourceUrl", "webhookUrl", "webhookMethod",
+            "command", "workingDir", "payloadAggregation",
+        ].map { lost($0, "updateExecutor", "executors") }
+        + ["bedrock_region", "openrouter_api_key"].map { lost($0, "updateAISettings", "ai-settings") }
+        + [
+            lost("archived", "updateCredential", "credentials"),
+            lost("spec", "updateJob", "jobs").that(.isQuirk("spec-immutable")),
+        ]
+
+    private static func lost(_ field: String, _ operation: String, _ scenario: String) -> Mutation {
+        Mutation("\(operation) loses \(field)", sees: scenario, of: [operation], .sent { $0[field] = nil })
+    }
+
+    private static let resets: [Mutation] =
+        (["timezone": "UTC", "status": "active", "retryMax": 1, "endDate": "2100-01-01T00:00:00Z"] as JSONObject).map {
+            field, value in
+            Mutation(
+                "an update resets \(field)", sees: "jobs", of: ["updateJob"], .sent { $0[field] = $0[field] ?? value })
+        }
+
+    private static let besideQuirks: [Mutation] = [
+        Mutation(
+            "an update changes the previous executor too", sees: "consistency", of: ["updateExecutor"],
+            .also(200) { neighbour(of: $0, -1) }),
+        Mutation(
+            "a deletion takes the next job too", sees: "jobs", of: ["deleteJob"], .also(204) { neighbour(of: $0, 1) }),
+        Mutation(
+            "a pull has the jobs of the next executor too", sees: "local-executors", of: ["pullLocalExecutorJobs"],
+            .relay { request, send in
+                var response = try await send(request)
+                var json = try JSON.parse(response.body)
+                let others = try JSON.parse(await send(neighbour(of: request, 1)).body)["data"]?.arrayValue ?? []
+                json.edit("/data") { jobs in jobs.arrayValue.map { .array($0 + others) } ?? jobs }
+                response.body = json.serialized()
+                return response
+            }),
+        Mutation("an Allow header without GET", sees: "routing", .header("Allow", "POST", status: 405)),
+        Mutation(
+            "weekday 7 is taken for Sunday", sees: "job-rules", of: ["createJobs"],
+            .sent {
+                $0["spec"] = $0["spec"]?.stringValue.map { .string($0.replacing("* 7", with: "* 0")) } ?? $0["spec"]
+            }),
+        Mutation(
+            "an admin key cannot read its own account", sees: "scopes", of: ["getAccountTokens"],
+            .response { call, response in
+                guard call.request.headers.contains(where: { $0.name == "X-API-Key" }) else { return }
+                response.status = 403
+                response.body = Array(#"{"data":"credential missing required scope: admin","success":false}"#.utf8)
+            }),
+    ]
+
+    /// The same request for the row whose ID is `distance` higher.
+    private static func neighbour(of request: TransportRequest, _ distance: Int) -> TransportRequest {
+        var request = request
+        let segments = request.url.split(separator: "/", omittingEmptySubsequences: false)
+        request.url = segments.map { segment in Int(segment).map { "\($0 + distance)" } ?? String(segment) }.joined(
+            separator: "/")
+        return request
+    }
+}
