@@ -3,18 +3,19 @@ import CivilTime
 /// One item of a cron field: `*`, `*/5`, `5`, `5-10/2`, `mon-fri`, `2nd fri`, `last`.
 struct CronExpression: Hashable, Sendable {
     enum Numbers: Hashable, Sendable {
-        /// `first`, and from there in steps to `last`.
+        /// Every `step`-th value from `first` to `last`.
         case steps(first: Int, last: Int, step: Int)
-        /// The nth of that weekday in the month, from 1; nil is the last. 0 is Monday.
+        /// The `place`-th occurrence of a weekday in the month, counted from 1, or the last if `place` is nil. Monday
+        /// is 0.
         case weekday(Int, place: Int?)
         case lastDay
     }
 
-    /// As APScheduler writes it: lower case, without what it ignores.
+    /// The expression as APScheduler prints it: in lower case, and without the trailing text that its parser ignores.
     let text: String
     let numbers: Numbers
 
-    /// The lowest of its numbers from `value` on that the field has at that time; nil when there is none.
+    /// Returns the smallest matching value that is at least `value` and valid for the field at `time`, or nil.
     func next(from value: Int, of field: CronTrigger.Field, at time: CronMoment) -> Int? {
         switch numbers {
         case .steps(let first, let last, let step):
@@ -40,7 +41,7 @@ extension CronExpression {
     ]
     private static let places = ["1st", "2nd", "3rd", "4th", "5th"]
 
-    /// `text` has no comma and no blanks around it.
+    /// Parses one item of a field. The caller must already have split the field at commas and trimmed the item.
     init(_ text: Substring, field: CronTrigger.Field) throws(TriggerError) {
         if let numeric = try Self.numeric(text, field: field) {
             self = numeric
@@ -57,7 +58,7 @@ extension CronExpression {
         self = named
     }
 
-    /// `*`, `*/5`, `5`, `5/10`, `5-10`, `5-10/2`; nil when it is none of these to the end.
+    /// Parses `*`, `*/5`, `5`, `5/10`, `5-10` or `5-10/2`. Returns nil unless the whole string has one of these forms.
     private static func numeric(
         _ text: Substring, field: CronTrigger.Field
     ) throws(TriggerError) -> CronExpression? {
@@ -88,7 +89,7 @@ extension CronExpression {
         return CronExpression(text: shown, numbers: .steps(first: range.0, last: range.1, step: step ?? 1))
     }
 
-    /// The order of the checks shows when an expression has several faults.
+    /// Validates the bounds and the step. The order of the checks decides which of several errors the client sees.
     private static func check(
         _ text: String, first: Int?, last: Int?, step: Int?, range: ClosedRange<Int>
     ) throws(TriggerError) {
@@ -102,7 +103,7 @@ extension CronExpression {
         if let step, step > width { throw .stepTooLarge(text, step: step, range: width) }
     }
 
-    /// `mon`, `mon-fri`; what follows is ignored, as APScheduler does.
+    /// Parses a name or a range of names, such as `mon-fri`. Like APScheduler, it ignores trailing text.
     private static func named(
         _ text: Substring, names: [String], lowest: Int, kind: String
     ) throws(TriggerError) -> CronExpression? {
@@ -117,7 +118,7 @@ extension CronExpression {
             numbers: .steps(first: first + lowest, last: last + lowest, step: 1))
     }
 
-    /// `2nd fri`, `last sun`, `last`; what follows is ignored.
+    /// Parses a day such as `2nd fri`, `last sun` or `last`, and ignores trailing text.
     private static func dayInWords(_ text: Substring) throws(TriggerError) -> CronExpression? {
         let start = text.prefix(3).lowercased()
         let place = places.firstIndex(of: start).map { $0 + 1 }

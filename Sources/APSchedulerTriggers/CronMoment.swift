@@ -1,6 +1,6 @@
 import CivilTime
 
-/// A time as the search for a cron trigger's next run sees it.
+/// A candidate time in the search for a cron trigger's next run.
 struct CronMoment {
     let time: ZonedTime
     private let face: CivilDateTime
@@ -14,7 +14,7 @@ struct CronMoment {
 
     var daysInMonth: Int { CivilDate.daysInMonth(face.date.month, year: year) }
 
-    /// Of the first day of the month; 0 is Monday.
+    /// The weekday of the first day of the month. Monday is 0.
     var weekdayOfFirst: Int { (weekday - face.date.day + 36) % 7 }
 
     private var weekday: Int { (face.date.weekday + 6) % 7 }
@@ -32,15 +32,15 @@ struct CronMoment {
         }
     }
 
-    /// A week belongs to the year that its Thursday lies in.
+    /// The ISO week number. A week belongs to the year that contains its Thursday.
     private var week: Int {
         let thursday = face.date.adding(days: 3 - weekday)
         let firstDay = CivilDate.daysSinceEpoch(year: thursday.year, month: 1, day: 1)
         return (thursday.daysSinceEpoch - firstDay) / 7 + 1
     }
 
-    /// The clock set by hand to the first time in which the field has that number. A week and a weekday cannot be set:
-    /// they are waited for, day by day.
+    /// Sets a field of the local time, and resets the less significant fields. A week or a weekday cannot be set
+    /// directly, so for those this advances by one day.
     func setting(_ field: CronTrigger.Field, to number: Int) -> CronMoment? {
         let (date, hour, minute) = (face.date, face.hour, face.minute)
         let set =
@@ -58,8 +58,8 @@ struct CronMoment {
             .map(CronMoment.init)
     }
 
-    /// Waits, in elapsed time, for what the clock would call the next year, month, day, hour or minute: the unit in which
-    /// the field counts. Nil after the last year.
+    /// Advances to the start of the next unit that contains `field`, such as the next hour for the minute field. It
+    /// adds elapsed time instead of setting the local time. Returns nil after the year 9999.
     func beginningOfNext(unitAround field: CronTrigger.Field) -> CronMoment? {
         let date = face.date
         let midnight = CivilDateTime(date: date)?.clockSeconds ?? 0

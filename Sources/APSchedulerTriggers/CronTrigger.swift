@@ -1,8 +1,8 @@
 import CivilTime
 
-/// Whenever the clock shows what the fields allow. Both day fields have to agree, and so has the week.
+/// Fires when the local time matches every field, including both day fields and the week.
 package struct CronTrigger: Hashable, Sendable {
-    /// From the coarsest to the finest.
+    /// The fields, from the most significant to the least.
     package enum Field: String, CaseIterable, Sendable {
         case year
         case month
@@ -15,7 +15,7 @@ package struct CronTrigger: Hashable, Sendable {
         case minute
         case second
 
-        /// The numbers it can have.
+        /// The field's valid values.
         var range: ClosedRange<Int> {
             switch self {
             case .year: 1970...9999
@@ -29,7 +29,7 @@ package struct CronTrigger: Hashable, Sendable {
         }
     }
 
-    /// A field with the items of its list, and whether it was asked for.
+    /// A field, its comma-separated expressions, and whether the user specified it.
     private struct Rule: Hashable, Sendable {
         let field: Field
         let items: [CronExpression]
@@ -39,13 +39,14 @@ package struct CronTrigger: Hashable, Sendable {
     private let rules: [Rule]
     package let bounds: TriggerBounds
 
-    /// The fields that were asked for, as APScheduler writes them, from the coarsest to the finest.
+    /// The fields that the user specified, as APScheduler prints them, most significant first.
     package var fields: [(field: Field, text: String)] {
         rules.filter(\.isGiven).map { ($0.field, $0.items.map(\.text).joined(separator: ",")) }
     }
 
-    /// A field that is not asked for is `*` when it is coarser than the finest that is, else as low as it can be; week and
-    /// day of week stay `*`. The first fault from the coarsest field on is the one reported.
+    /// An omitted field defaults to `*` if a less significant field is specified, and otherwise to its minimum. The
+    /// week and the day of the week always default to `*`. If several fields are invalid, the error is about the most
+    /// significant one.
     package init(fields: [Field: String], bounds: TriggerBounds) throws(TriggerError) {
         self.bounds = bounds
         let finest = Field.allCases.lastIndex { fields[$0] != nil } ?? Field.allCases.count
@@ -58,7 +59,7 @@ package struct CronTrigger: Hashable, Sendable {
         self.rules = rules
     }
 
-    /// A list; blanks may stand around it and around its commas.
+    /// Parses a comma-separated list. Spaces are allowed at its ends and around the commas.
     private static func items(_ text: String, _ field: Field) throws(TriggerError) -> [CronExpression] {
         var text = text[...]
         while text.first?.isWhitespace == true { text.removeFirst() }
@@ -83,7 +84,8 @@ package struct CronTrigger: Hashable, Sendable {
         match(from: max(previous.microsecondsSinceEpoch + 1, limit), chance: chance)
     }
 
-    /// Jitter sets the clock forward by hand, whatever that skips, and never takes a run past the end, only up to it.
+    /// Returns the next run with its jitter. The jitter is added to the local time, ignoring clock changes, and the
+    /// result is clamped to the trigger's end.
     private func match(from microseconds: Int64, chance: Double) -> ZonedTime? {
         guard let match = search(from: microseconds) else { return nil }
         if let end = bounds.end, match > end { return nil }
@@ -91,11 +93,11 @@ package struct CronTrigger: Hashable, Sendable {
         return bounds.end.map { min($0, run) } ?? run
     }
 
-    /// The first full second from there on at which all fields agree.
+    /// Returns the first whole second at or after `microseconds` that matches every field.
     ///
-    /// Every step settles the coarsest field that does not fit yet, by setting the clock to the time that it names, or,
-    /// where its unit has nothing left to offer, by waiting for the next coarser one to begin. So a named time that the
-    /// clock skips is found (as no clock ever shows it), and one that it repeats is found in both passes.
+    /// Each iteration takes the most significant field that does not match. It sets the field to its next allowed value
+    /// or, if there is none, advances to the start of the next larger unit. As a result, the search finds a local time
+    /// that a clock change skips, and finds both occurrences of a repeated one.
     private func search(from microseconds: Int64) -> ZonedTime? {
         guard let start = ZonedTime(sinceEpoch: microseconds, clock: bounds.clock)?.roundedUp else { return nil }
         var moment = CronMoment(start)
@@ -109,7 +111,7 @@ package struct CronTrigger: Hashable, Sendable {
         return nil
     }
 
-    /// The coarsest field that does not fit, with the next number that would; nil when all fit.
+    /// Returns the most significant field that does not match, with its next allowed value, or nil if all match.
     private func firstMisfit(_ moment: CronMoment) -> (Field, next: Int?)? {
         for rule in rules {
             let value = moment.value(of: rule.field)
@@ -119,6 +121,6 @@ package struct CronTrigger: Hashable, Sendable {
         return nil
     }
 
-    /// After that many years the Gregorian calendar repeats itself, weekdays and all.
+    /// The Gregorian calendar, including its weekdays, repeats after this many years.
     private static let calendarCycleYears = 400
 }

@@ -1,8 +1,8 @@
 internal import CivilTime
 
-/// Every so often, in elapsed time, whatever clocks do meanwhile.
+/// Fires at a fixed interval of elapsed time, regardless of clock changes.
 package struct IntervalTrigger: Hashable, Sendable {
-    /// Microseconds, not 0; less than 0 goes back in time.
+    /// The interval in microseconds. It is never 0, but may be negative.
     package let interval: Int64
     /// The first run.
     package let start: ZonedTime
@@ -14,8 +14,8 @@ package struct IntervalTrigger: Hashable, Sendable {
         self.bounds = bounds
     }
 
-    /// The start of an interval that is given none: one interval after `now`, microseconds since the epoch; nil when that
-    /// is beyond the year 9999.
+    /// Returns the default start, which is one interval after `now` (microseconds since the epoch), or nil if that is
+    /// after the year 9999.
     package static func start(after interval: Int64, from now: Int64, clock: ZonedTime.Clock) -> ZonedTime? {
         let (first, isOverflow) = now.addingReportingOverflow(interval)
         return isOverflow ? nil : ZonedTime(sinceEpoch: first, clock: clock)
@@ -32,13 +32,13 @@ package struct IntervalTrigger: Hashable, Sendable {
         return run(at: adding(count, to: previous), chance: chance)
     }
 
-    /// Saturates, which puts the result outside the years 1 to 9999.
+    /// Adds `count` intervals. On overflow it saturates, which gives a time outside the valid years 1 to 9999.
     private func adding(_ count: Int64, to time: Int64) -> Int64 {
         let length = Int128(interval) * Int128(count)
         return Int64(clamping: Int128(time) + length)
     }
 
-    /// How many intervals it takes to come to `end` or beyond.
+    /// Returns the number of intervals from `start` to `end`, rounded up.
     private func steps(from start: Int64, to end: Int64) -> Int64 {
         let (steps, rest) = (end - start).quotientAndRemainder(dividingBy: interval)
         return rest != 0 && (rest > 0) == (interval > 0) ? steps + 1 : steps

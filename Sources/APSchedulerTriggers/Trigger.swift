@@ -2,14 +2,14 @@ import CivilTime
 
 /// When a job of APScheduler 3 runs.
 package enum Trigger: Hashable, Sendable {
-    /// Once, also when that is past.
+    /// Fires once, even if the date is in the past.
     case date(ZonedTime)
     case interval(IntervalTrigger)
     case cron(CronTrigger)
 
-    /// The first run of a job that is planned at `now`, microseconds since the epoch; nil when there is none.
+    /// Returns the first run of a job that is scheduled at `now` (microseconds since the epoch), or nil if it has none.
     ///
-    /// `chance`, from 0 to 1, says where in the range of the trigger's jitter the run falls.
+    /// `chance` is a random number from 0 to 1, by which the trigger's jitter is multiplied.
     package func first(from now: Int64, chance: Double) -> ZonedTime? {
         switch self {
         case .date(let date): date
@@ -18,10 +18,10 @@ package enum Trigger: Hashable, Sendable {
         }
     }
 
-    /// The run after that at `previous`; nil when it was the last. What lies before `limit`, microseconds since the epoch,
-    /// is passed over.
+    /// Returns the run that follows `previous`, or nil if there is none. Runs before `limit` (microseconds since the
+    /// epoch) are skipped.
     ///
-    /// Not always later: a negative jitter or interval goes back in time, and the caller has to see to that.
+    /// With a negative jitter or interval, the result can be earlier than `previous`. The caller must handle that.
     package func next(after previous: ZonedTime, notBefore limit: Int64 = .min, chance: Double) -> ZonedTime? {
         switch self {
         case .date: nil
@@ -33,12 +33,12 @@ package enum Trigger: Hashable, Sendable {
 
 /// What the interval and cron triggers have in common.
 package struct TriggerBounds: Hashable, Sendable {
-    /// Where runs are shown, and read if they are cron's.
+    /// The time zone in which run times are expressed and cron fields are interpreted.
     package var clock: ZonedTime.Clock
     package var start: ZonedTime?
     /// The last moment for a run.
     package var end: ZonedTime?
-    /// Seconds by which a run may come later.
+    /// The maximum random delay of a run, in seconds.
     package var jitter: Double?
 
     package init(
@@ -50,10 +50,10 @@ package struct TriggerBounds: Hashable, Sendable {
         self.jitter = jitter
     }
 
-    /// Microseconds; half of one is rounded to the even side.
+    /// Returns the delay from jitter in microseconds, rounded half to even.
     func delay(chance: Double) -> Int64 {
         let microseconds = ((jitter ?? 0) * chance * 1_000_000).rounded(.toNearestOrEven)
-        // As far as the calendar goes.
+        // Clamp to a range that covers all valid years and cannot overflow `Int64`.
         return Int64(min(max(microseconds, -1e18), 1e18))
     }
 }

@@ -1,14 +1,14 @@
-/// Why a trigger cannot be; `description` has APScheduler's own words.
+/// Why a trigger is invalid. `description` is APScheduler's own message.
 package enum TriggerError: Error, Hashable, Sendable {
-    // Dates
+    // Errors in dates.
     case noDate
     case noSuchDay
     case yearOutOfRange(Int)
-    /// A part of a date or time, with the numbers it can have.
+    /// A component of a date or time is out of range. The values are its name and its valid range.
     case partOutOfRange(String, String)
     case offsetOutOfRange(seconds: Int)
 
-    // Expressions of cron fields
+    // Errors in the expressions of cron fields.
     case unknownExpression(String, field: String)
     case stepOfZero
     case stepTooLarge(String, step: Int, range: Int)
@@ -45,7 +45,7 @@ extension TriggerError: CustomStringConvertible {
         "Error validating expression '\(expression)': \(reason)"
     }
 
-    /// Whole days, rounded towards the past, and the seconds that are left.
+    /// Formats seconds like Python's `timedelta`: as whole days, rounded down, and the remaining seconds.
     private static func timedelta(seconds: Int) -> String {
         let days = (Double(seconds) / 86_400).rounded(.down)
         let rest = seconds - Int(days) * 86_400

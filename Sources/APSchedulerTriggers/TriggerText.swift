@@ -1,4 +1,4 @@
-/// Reads a date or an expression from left to right; every step takes what was asked for or moves nothing.
+/// A scanner for dates and cron expressions. A method that fails to match consumes nothing.
 struct TriggerText {
     private(set) var rest: Substring
 
@@ -12,7 +12,7 @@ struct TriggerText {
         return true
     }
 
-    /// As many digits as `counts` allows; a number beyond `Int` reads as its greatest.
+    /// Parses a number whose count of digits is within `counts`. A number that overflows becomes `Int.max`.
     mutating func number(digits counts: ClosedRange<Int> = 1...Int.max) -> Int? {
         let digits = rest.prefix { $0.isASCII && $0.isNumber }.prefix(counts.upperBound)
         guard digits.count >= counts.lowerBound else { return nil }
@@ -20,7 +20,7 @@ struct TriggerText {
         return Int(digits) ?? .max
     }
 
-    /// As many letters as there are, at least one.
+    /// Consumes a run of ASCII letters. Returns nil if there is none.
     mutating func word() -> Substring? {
         let letters = rest.prefix { $0.isASCII && $0.isLetter }
         guard !letters.isEmpty else { return nil }

@@ -1,10 +1,10 @@
 import CivilTime
 
 extension ZonedTime {
-    /// Reads a date as APScheduler's own options want it: `2031-5-6`, or with a time `2031-05-06 07:08:09`, then perhaps
-    /// a fraction and an offset (`Z`, `+02:00`). Without an offset it is read on `clock`.
+    /// Parses a date in the format of APScheduler's options: `2031-5-6`, or `2031-05-06 07:08:09` with an optional
+    /// fraction and offset (`Z`, `+02:00`). A date without an offset is a local time in `clock`.
     ///
-    /// The digits of a fraction are a number of microseconds, so that `.5` is 5 of them.
+    /// The fraction's digits are read as a count of microseconds, so `.5` means 5 microseconds.
     package init(reading text: String, clock: Clock) throws(TriggerError) {
         var reader = TriggerText(text.hasSuffix("\n") ? text.dropLast() : text[...])
         guard let year = reader.number(digits: 4...4), reader.take("-"), let month = reader.number(digits: 1...2),
@@ -33,10 +33,10 @@ extension ZonedTime {
         self = read
     }
 
-    /// The time itself, or what the clock shows in place of a time that it skips.
+    /// This time, normalised: a local time that a clock change skips becomes the valid one for the same instant.
     package var existing: ZonedTime? { on(clock) }
 
-    /// The place of a date and time on the face of a clock, or the first part that no calendar or clock has.
+    /// Converts a local date and time to seconds since 1970-01-01T00:00:00. Throws for the first invalid component.
     package static func faceSeconds(
         year: Int, month: Int, day: Int, hour: Int = 0, minute: Int = 0, second: Int = 0
     ) throws(TriggerError) -> Int64 {
@@ -51,7 +51,7 @@ extension ZonedTime {
         return time.clockSeconds
     }
 
-    /// `Z`, `±hh:mm` or nothing.
+    /// Parses an optional UTC offset, which is `Z` or `±hh:mm`.
     private static func offset(_ reader: inout TriggerText) throws(TriggerError) -> Int? {
         if reader.isAtEnd { return nil }
         if reader.take("Z") { return 0 }

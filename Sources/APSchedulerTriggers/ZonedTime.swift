@@ -1,26 +1,26 @@
 package import CivilTime
 
-/// A date and time as Python's `datetime` has it: what a clock shows, to the microsecond, and where that clock hangs.
+/// The equivalent of Python's aware `datetime`: a local time with microsecond precision, and a time zone.
 ///
-/// Unlike an `Instant` it can name a time that its clock skips: `2031-03-30T02:30:00+01:00` in Paris. The years are 1 to
-/// 9999. All microseconds are those since 1970-01-01T00:00:00.
+/// Unlike an `Instant`, it can hold a time that a clock change skips, such as `2031-03-30T02:30:00+01:00` in Paris.
+/// Years range from 1 to 9999. Microseconds are counted from 1970-01-01T00:00:00.
 package struct ZonedTime: Hashable, Sendable {
-    /// What the clock goes by.
+    /// A named time zone or a fixed UTC offset, like Python's `tzinfo`.
     package enum Clock: Hashable, Sendable {
         case zone(Zone)
-        /// Seconds ahead of UTC, less than a day either way.
+        /// A fixed offset from UTC, of less than 24 hours in either direction.
         case offset(seconds: Int)
     }
 
     package let clock: Clock
-    /// Counted on the clock's face: those since the epoch if it hung in UTC.
+    /// The local time, as microseconds since 1970-01-01T00:00:00.
     package let faceMicroseconds: Int64
-    /// Whether the clock shows this time for the second time, having been put back in between.
+    /// Whether this is the second occurrence of a local time after the clocks go back, like Python's `fold`.
     package let isSecondPass: Bool
 
     static let faces: ClosedRange<Int64> = -62_135_596_800_000_000...253_402_300_799_999_999
 
-    /// Nil outside the years 1 to 9999. A skipped time stays as it is named.
+    /// Returns nil outside the years 1 to 9999. A local time that a clock change skips is kept unchanged.
     package init?(face microseconds: Int64, isSecondPass: Bool = false, clock: Clock) {
         guard Self.faces.contains(microseconds) else { return nil }
         self.clock = clock
@@ -28,7 +28,7 @@ package struct ZonedTime: Hashable, Sendable {
         faceMicroseconds = microseconds
     }
 
-    /// What the clock shows that long after the epoch; nil outside the years 1 to 9999.
+    /// Converts microseconds since the epoch to a local time. Returns nil outside the years 1 to 9999.
     package init?(sinceEpoch microseconds: Int64, clock: Clock) {
         guard Self.faces.contains(microseconds) else { return nil }
         let seconds = microseconds.flooredQuotient(by: 1_000_000)
@@ -44,10 +44,10 @@ package struct ZonedTime: Hashable, Sendable {
         }
     }
 
-    /// Microseconds since the epoch. A skipped time counts as if the clock had not been put forward.
+    /// Microseconds since the epoch. A local time that a clock change skips uses the offset from before the change.
     package var microsecondsSinceEpoch: Int64 { faceMicroseconds - Int64(offsetSeconds) * 1_000_000 }
 
-    /// Seconds ahead of UTC.
+    /// The offset from UTC, in seconds.
     package var offsetSeconds: Int {
         switch clock {
         case .offset(let seconds): return seconds
@@ -62,15 +62,15 @@ package struct ZonedTime: Hashable, Sendable {
         }
     }
 
-    /// The same moment on another clock.
+    /// Returns the same instant in another time zone.
     package func on(_ other: Clock) -> ZonedTime? { ZonedTime(sinceEpoch: microsecondsSinceEpoch, clock: other) }
 
-    /// The clock set forward by hand, whatever it skips or repeats meanwhile.
+    /// Adds to the local time and ignores clock changes, as Python's `datetime + timedelta` does.
     func setForward(microseconds: Int64) -> ZonedTime? {
         ZonedTime(face: faceMicroseconds + microseconds, isSecondPass: isSecondPass, clock: clock)
     }
 
-    /// The first full second from here on.
+    /// This time, rounded up to a whole second.
     var roundedUp: ZonedTime? {
         let fraction = faceMicroseconds.flooredRemainder(by: 1_000_000)
         return fraction == 0 ? self : ZonedTime(sinceEpoch: microsecondsSinceEpoch + 1_000_000 - fraction, clock: clock)
@@ -78,7 +78,7 @@ package struct ZonedTime: Hashable, Sendable {
 }
 
 extension ZonedTime: Comparable {
-    /// By their faces on one clock, also where it repeats itself; else by the moment.
+    /// As in Python, times in the same zone compare by local time, even in a repeated hour. Others compare by instant.
     package static func < (left: ZonedTime, right: ZonedTime) -> Bool {
         left.clock == right.clock
             ? left.faceMicroseconds < right.faceMicroseconds
@@ -87,7 +87,8 @@ extension ZonedTime: Comparable {
 }
 
 extension ZonedTime: CustomStringConvertible {
-    /// `2031-05-06T07:08:09.250000+02:00`: six digits of a fraction or none, always an offset, with seconds if it has any.
+    /// The time in ISO 8601, such as `2031-05-06T07:08:09.250000+02:00`. A fraction has six digits, and is omitted if
+    /// it is zero. The offset includes seconds if it has any.
     package var description: String {
         let fraction = faceMicroseconds.flooredRemainder(by: 1_000_000)
         let face = CivilDateTime(clockSeconds: faceMicroseconds.flooredQuotient(by: 1_000_000))

@@ -1,6 +1,6 @@
-/// A day of the Gregorian calendar, also before its introduction (proleptic), as RFC 3339 counts them.
+/// A date in the proleptic Gregorian calendar, which RFC 3339 uses.
 ///
-/// The range is that of `Instant`; days beyond it stop at its ends.
+/// Dates are clamped to the range of `Instant`.
 public struct CivilDate: Hashable, Comparable, Sendable {
     public let year: Int
     /// 1 to 12.
@@ -8,7 +8,7 @@ public struct CivilDate: Hashable, Comparable, Sendable {
     /// 1 to 31.
     public let day: Int
 
-    /// Nil when there is no such day, or none that an `Instant` reaches.
+    /// Returns nil if the date does not exist, or is outside the range of `Instant`.
     public init?(year: Int, month: Int, day: Int) {
         guard (1...12).contains(month), Self.years.contains(year), day >= 1,
             day <= Self.daysInMonth(month, year: year)
@@ -18,10 +18,10 @@ public struct CivilDate: Hashable, Comparable, Sendable {
         self.day = day
     }
 
-    /// The day that many days after 1970-01-01.
+    /// Creates the date that is `daysSinceEpoch` days after 1970-01-01.
     public init(daysSinceEpoch: Int) {
         let days = min(max(daysSinceEpoch, Self.days.lowerBound), Self.days.upperBound)
-        // Counted from 0000-03-01: with February at the end, a leap day moves nothing after it.
+        // Counting from 0000-03-01 puts the leap day at the end of the year, where it does not shift other months.
         let shifted = days + Self.daysFromMarchOfYear0
         let era = (shifted >= 0 ? shifted : shifted - (Self.daysInEra - 1)) / Self.daysInEra
         let dayOfEra = shifted - era * Self.daysInEra
@@ -39,13 +39,13 @@ public struct CivilDate: Hashable, Comparable, Sendable {
     /// 0 for Sunday to 6 for Saturday.
     public var weekday: Int { Self.weekday(daysSinceEpoch: daysSinceEpoch) }
 
-    /// The day `days` later; at the end of the range, its last day.
+    /// Adds days, and clamps the result to the supported range.
     public func adding(days: Int) -> CivilDate {
         let (sum, isOverflow) = daysSinceEpoch.addingReportingOverflow(days)
         return CivilDate(daysSinceEpoch: isOverflow ? (days < 0 ? .min : .max) : sum)
     }
 
-    /// The same day so many months later; the last of the month where there is none.
+    /// Adds months. If the resulting month is too short for this day, returns its last day.
     public func adding(months: Int) -> CivilDate {
         let (sum, isOverflow) = (year * 12 + month - 1).addingReportingOverflow(months)
         guard !isOverflow else { return self }
@@ -54,7 +54,7 @@ public struct CivilDate: Hashable, Comparable, Sendable {
         return CivilDate(year: year, month: month, day: min(day, Self.daysInMonth(month, year: year))) ?? self
     }
 
-    /// 28 to 31; 0 for a month that is none.
+    /// Returns the number of days in the month, or 0 if `month` is not between 1 and 12.
     public static func daysInMonth(_ month: Int, year: Int) -> Int {
         switch month {
         case 2: isLeapYear(year) ? 29 : 28
@@ -70,7 +70,7 @@ public struct CivilDate: Hashable, Comparable, Sendable {
         (left.year, left.month, left.day) < (right.year, right.month, right.day)
     }
 
-    /// Days since 1970-01-01 of a day that exists.
+    /// Returns the number of days since 1970-01-01. The date must be valid.
     package static func daysSinceEpoch(year: Int, month: Int, day: Int) -> Int {
         let yearFromMarch = month <= 2 ? year - 1 : year
         let era = (yearFromMarch >= 0 ? yearFromMarch : yearFromMarch - 399) / 400
@@ -83,7 +83,7 @@ public struct CivilDate: Hashable, Comparable, Sendable {
     /// 0 for Sunday to 6 for Saturday; 1970-01-01 was a Thursday.
     package static func weekday(daysSinceEpoch days: Int) -> Int { ((days % 7) + 11) % 7 }
 
-    /// One day more than the instants on each side, so that a zone's offset never leaves the range.
+    /// The range of `Instant` plus one day at each end, so that adding a UTC offset cannot go out of range.
     private static let days = -106_751_991_169...106_751_991_169
     private static let years = -292_275_000...292_275_000
     private static let daysInEra = 146_097
@@ -91,6 +91,6 @@ public struct CivilDate: Hashable, Comparable, Sendable {
 }
 
 extension CivilDate: CustomStringConvertible {
-    /// `2026-11-21`.
+    /// The date in ISO 8601 format, such as `2026-11-21`.
     public var description: String { CivilText.text { $0.append(self) } }
 }

@@ -1,14 +1,14 @@
-/// What a calendar and a clock on the wall show, without saying where the wall stands.
+/// A local date and time, without a time zone.
 public struct CivilDateTime: Hashable, Comparable, Sendable {
     public let date: CivilDate
     /// 0 to 23.
     public let hour: Int
     /// 0 to 59.
     public let minute: Int
-    /// 0 to 59: there are no leap seconds on this time line.
+    /// 0 to 59. Leap seconds are not represented.
     public let second: Int
 
-    /// Nil when no clock shows that time.
+    /// Returns nil if the hour, minute or second is out of range.
     public init?(date: CivilDate, hour: Int = 0, minute: Int = 0, second: Int = 0) {
         guard (0...23).contains(hour), (0...59).contains(minute), (0...59).contains(second) else { return nil }
         self.date = date
@@ -33,7 +33,7 @@ public struct CivilDateTime: Hashable, Comparable, Sendable {
         second = secondOfDay % 60
     }
 
-    /// Seconds since 1970-01-01T00:00:00 on the same wall: the seconds since the epoch if the wall stood in UTC.
+    /// The local time as seconds since 1970-01-01T00:00:00. For a time in UTC, this is its Unix time.
     package var clockSeconds: Int64 {
         Int64(date.daysSinceEpoch) * 86_400 + Int64(hour * 3600 + minute * 60 + second)
     }
@@ -44,6 +44,6 @@ public struct CivilDateTime: Hashable, Comparable, Sendable {
 }
 
 extension CivilDateTime: CustomStringConvertible {
-    /// `2026-11-21T09:30:00`.
+    /// The date and time in ISO 8601 format, such as `2026-11-21T09:30:00`.
     public var description: String { CivilText.text { $0.append(self) } }
 }

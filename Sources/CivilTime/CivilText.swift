@@ -3,7 +3,7 @@ struct CivilText: ~Copyable {
     private let buffer: UnsafeMutableBufferPointer<UInt8>
     private var count = 0
 
-    /// Longer than the longest text written, a date-time with a nine-digit year, a fraction and an offset.
+    /// Enough bytes for the longest output: a date-time with a nine-digit year, a fraction and an offset.
     private static let capacity = 64
 
     private init(buffer: UnsafeMutableBufferPointer<UInt8>) { self.buffer = buffer }
@@ -39,19 +39,19 @@ struct CivilText: ~Copyable {
         appendTwoDigits(date.day)
     }
 
-    /// The last two decimal digits of a number that is not negative.
+    /// Appends the last two decimal digits of a non-negative number.
     mutating func appendTwoDigits(_ number: Int) {
         appendDigit(number / 10)
         appendDigit(number)
     }
 
-    /// The last decimal digit of a number that is not negative.
+    /// Appends the last decimal digit of a non-negative number.
     mutating func appendDigit(_ number: Int) {
         buffer.initializeElement(at: count, to: UInt8(ascii: "0") + UInt8(truncatingIfNeeded: number % 10))
         count += 1
     }
 
-    /// Four digits; years that need more, or are negative, with a sign and all their digits.
+    /// Appends a four-digit year. A year outside 0 to 9999 is written in full, with a sign.
     private mutating func appendYear(_ year: Int) {
         if !(0...9999).contains(year) {
             append(year < 0 ? "-" : "+")

@@ -1,6 +1,7 @@
-/// English words of time; those that are looked up are in lower case. What a sentence means by them is for its reader to say.
+/// English vocabulary for dates and times. The keys of the lookup tables are in lower case. The parsers that use these
+/// tables resolve ambiguous words.
 package enum EnglishNames {
-    /// As they are written, from Sunday and from January.
+    /// Capitalised names for output. Weekdays start with Sunday, and months with January.
     package static let weekdayNames = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"]
     package static let monthNames = [
         "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
@@ -10,13 +11,13 @@ package enum EnglishNames {
     /// 0 for Sunday to 6 for Saturday.
     package static let weekdays = Dictionary(uniqueKeysWithValues: zip(weekdayNames.map { $0.lowercased() }, 0...))
 
-    /// Some of them are words, too: "sat", "sun", "wed".
+    /// Some of these abbreviations are also ordinary words: "sat", "sun" and "wed".
     package static let weekdayAbbreviations: [String: Int] = [
         "sun": 0, "mon": 1, "tue": 2, "tues": 2, "wed": 3, "weds": 3, "thu": 4, "thur": 4, "thurs": 4, "fri": 5,
         "sat": 6,
     ]
 
-    /// 1 to 12, abbreviations as well.
+    /// Maps the names and abbreviations of months to the numbers 1 to 12.
     package static let months: [String: Int] = [
         "january": 1, "jan": 1, "february": 2, "feb": 2, "march": 3, "mar": 3, "april": 4, "apr": 4, "may": 5,
         "june": 6, "jun": 6, "july": 7, "jul": 7, "august": 8, "aug": 8, "september": 9, "sep": 9, "sept": 9,
@@ -30,15 +31,15 @@ package enum EnglishNames {
         "seventy": 70, "eighty": 80, "ninety": 90,
     ]
 
-    /// Without "second", which is a unit, too.
+    /// "second" is omitted, because it is also a unit of time.
     package static let ordinals: [String: Int] = [
         "first": 1, "third": 3, "fourth": 4, "fifth": 5, "sixth": 6, "seventh": 7, "eighth": 8, "ninth": 9, "tenth": 10,
         "eleventh": 11, "twelfth": 12, "thirteenth": 13, "fourteenth": 14, "fifteenth": 15, "sixteenth": 16,
         "seventeenth": 17, "eighteenth": 18, "nineteenth": 19, "twentieth": 20, "thirtieth": 30,
     ]
 
-    /// The zone that people mean by an abbreviation behind a time. Summer time or not, it is the zone's own: "9am EST" in
-    /// July is nine in New York.
+    /// Maps time zone abbreviations to IANA zones. An abbreviation selects a zone and not a fixed offset, so "9am EST"
+    /// in July means 09:00 daylight saving time in New York.
     package static let zones: [String: String] = [
         "utc": "UTC", "gmt": "UTC", "est": "America/New_York", "edt": "America/New_York", "et": "America/New_York",
         "cst": "America/Chicago", "cdt": "America/Chicago", "ct": "America/Chicago", "mst": "America/Denver",

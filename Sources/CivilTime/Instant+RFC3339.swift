@@ -2,11 +2,11 @@ extension Instant {
     /// Whether RFC 3339 can write this instant in UTC: the years 0 to 9999.
     public var isWritable: Bool { (-62_167_219_200_000...253_402_300_799_999).contains(milliseconds) }
 
-    /// Reads an RFC 3339 date-time such as `2026-11-21T09:30:00.25+01:00`.
+    /// Parses an RFC 3339 date-time such as `2026-11-21T09:30:00.25+01:00`.
     ///
-    /// Strict: the date and the time to the second are there, the offset is `Z` or `±hh:mm` (up to 23:59), a fraction
-    /// has 1 to 9 digits (what is finer than a millisecond is cut off), and the day exists. `t` and `z` may be lower
-    /// case, as RFC 3339 allows. Leap seconds (`:60`) are refused: the time line has none.
+    /// It requires a valid date, a time with seconds, and an offset of `Z` or `±hh:mm` (up to 23:59). A fraction may
+    /// have 1 to 9 digits, and is truncated to milliseconds. `t` and `z` may be lower case, as RFC 3339 allows. Leap
+    /// seconds (`:60`) are rejected, because `Instant` cannot represent them.
     public init?(rfc3339 text: String) {
         guard var reader = TextReader(text), let date = reader.civilDate(),
             reader.take(oneOf: UInt8(ascii: "T"), UInt8(ascii: "t")), let time = reader.clockTime(on: date),
@@ -16,14 +16,12 @@ extension Instant {
         self.init(milliseconds: seconds * 1000 + time.milliseconds)
     }
 
-    /// Reads a date of a request: RFC 3339, or the same without an offset, read on the clocks of `zone`.
+    /// Parses a date from a request. As Scheduler0's documentation specifies, an RFC 3339 offset is respected, and a
+    /// date without one is a local time in `zone`.
     ///
-    /// Without an offset: `YYYY-MM-DD` (midnight), `YYYY-MM-DD HH:MM:SS`, `YYYY-MM-DDTHH:MM:SS`, the times with a
-    /// fraction too. A local time that does not exist stands for the instant of the change of clocks; one that comes
-    /// twice for its first pass.
-    ///
-    /// Documented: product 6 (dates in requests: an offset is respected, without one they are read in the job's
-    /// timezone).
+    /// The local formats are `YYYY-MM-DD` (midnight), `YYYY-MM-DD HH:MM:SS` and `YYYY-MM-DDTHH:MM:SS`, with optional
+    /// fractional seconds. A time that a clock change skips resolves to the instant of that change. A time that occurs
+    /// twice resolves to its first occurrence.
     public init?(text: String, in zone: Zone) {
         if let instant = Instant(rfc3339: text) {
             self = instant
@@ -45,13 +43,13 @@ extension Instant {
         }
     }
 
-    /// Writes the instant as RFC 3339 with the given offset: `Z` for 0, a fraction only when there is one.
+    /// Formats the instant as RFC 3339 with the given UTC offset. A zero offset is `Z`, and a zero fraction is omitted.
     ///
-    /// RFC 3339 knows offsets to the minute: of one with seconds (local mean times of the 19th century) the seconds are
-    /// dropped and the clock time follows, so that the text always means this very instant. Years that RFC 3339 cannot
-    /// write (before 0, after 9999) get a sign and all their digits.
+    /// RFC 3339 offsets have no seconds. An offset that has them, such as a 19th-century local mean time, is truncated
+    /// to minutes, and the local time is adjusted so that it still names this instant. A year outside 0 to 9999 is
+    /// written in full, with a sign.
     public func rfc3339(offsetSeconds: Int = 0) -> String {
-        // Clocks of no zone are further from UTC; a wilder number cannot be written either.
+        // Clamp the offset to ±99:59, which is the most that two digits for the hour can hold.
         let offsetMinutes = min(max(offsetSeconds / 60, -5999), 5999)
         let seconds = secondsRoundedDown
         let fraction = Int(milliseconds.flooredRemainder(by: 1000))
@@ -64,7 +62,7 @@ extension Instant {
 }
 
 extension CivilText {
-    /// Nothing for 0; no zeros at the end.
+    /// Appends fractional seconds without trailing zeros, or nothing if the fraction is zero.
     fileprivate mutating func appendFraction(thousandths: Int) {
         guard thousandths != 0 else { return }
         append(".")
@@ -85,7 +83,7 @@ extension CivilText {
 }
 
 extension TextReader {
-    /// `YYYY-MM-DD`, a day that exists.
+    /// Parses a valid date in the format `YYYY-MM-DD`.
     fileprivate mutating func civilDate() -> CivilDate? {
         guard let year = number(digits: 4), take(UInt8(ascii: "-")), let month = number(digits: 2),
             take(UInt8(ascii: "-")), let day = number(digits: 2)
@@ -93,7 +91,7 @@ extension TextReader {
         return CivilDate(year: year, month: month, day: day)
     }
 
-    /// `HH:MM:SS` with an optional fraction.
+    /// Parses `HH:MM:SS` with an optional fraction.
     fileprivate mutating func clockTime(on date: CivilDate) -> (dateTime: CivilDateTime, milliseconds: Int64)? {
         guard let hour = number(digits: 2), take(UInt8(ascii: ":")), let minute = number(digits: 2),
             take(UInt8(ascii: ":")), let second = number(digits: 2),
@@ -104,7 +102,7 @@ extension TextReader {
         return (dateTime, billionths / 1_000_000)
     }
 
-    /// `Z` or `±hh:mm`.
+    /// Parses a UTC offset, which is `Z` or `±hh:mm`.
     fileprivate mutating func offsetSeconds() -> Int? {
         if take(oneOf: UInt8(ascii: "Z"), UInt8(ascii: "z")) { return 0 }
         let isNegative = next == UInt8(ascii: "-")

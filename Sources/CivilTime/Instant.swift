@@ -1,14 +1,14 @@
-/// A point on the time line, to the millisecond.
+/// A point in time, with millisecond precision.
 ///
-/// The range is that of `Int64` milliseconds (292 million years either way); arithmetic that would leave it stops at
-/// its ends, so that no input can crash a caller. Use `adding(_:)` where leaving the range is an error to report.
+/// The range is that of `Int64` milliseconds, or 292 million years in each direction. Arithmetic saturates, so that no
+/// input can crash a caller. Use `adding(_:)` to detect an overflow.
 public struct Instant: Hashable, Comparable, Sendable {
     /// Milliseconds since 1970-01-01T00:00:00Z, leap seconds not counted.
     public var milliseconds: Int64
 
     public init(milliseconds: Int64) { self.milliseconds = milliseconds }
 
-    /// The instant of a whole second; beyond the range, the nearest end of it.
+    /// Creates an instant from a Unix time in seconds, clamped to the supported range.
     public init(seconds: Int64) { milliseconds = Span.seconds(seconds).milliseconds }
 
     /// 1970-01-01T00:00:00Z.

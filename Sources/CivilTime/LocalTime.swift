@@ -1,9 +1,9 @@
-/// What a civil time means in a zone.
+/// The result of resolving a local time in a time zone.
 public enum LocalTime: Hashable, Sendable {
-    /// The clocks show it once.
+    /// The local time occurs exactly once.
     case unique(Instant)
-    /// The clocks skip it: they are put forward at the instant `before`, at which they already show a later time.
+    /// The local time is skipped, because the clocks go forward at the instant `before`.
     case gap(before: Instant)
-    /// The clocks show it twice, because they are put back in between.
+    /// The local time occurs twice, because the clocks go back.
     case overlap(first: Instant, second: Instant)
 }

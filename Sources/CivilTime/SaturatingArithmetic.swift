@@ -1,32 +1,32 @@
-/// Arithmetic that cannot trap, for numbers that come from outside.
+/// Arithmetic that cannot trap, for untrusted input.
 extension Int64 {
-    /// The sum, or the end of the range it would pass.
+    /// Returns the sum, clamped to the range of `Int64`.
     func addingSaturated(_ other: Int64) -> Int64 {
         let (sum, isOverflow) = addingReportingOverflow(other)
         return isOverflow ? (other < 0 ? .min : .max) : sum
     }
 
-    /// The difference, or the end of the range it would pass.
+    /// Returns the difference, clamped to the range of `Int64`.
     func subtractingSaturated(_ other: Int64) -> Int64 {
         let (difference, isOverflow) = subtractingReportingOverflow(other)
         return isOverflow ? (other < 0 ? .max : .min) : difference
     }
 
-    /// The product, or the end of the range it would pass.
+    /// Returns the product, clamped to the range of `Int64`.
     func multipliedSaturated(by other: Int64) -> Int64 {
         let (product, isOverflow) = multipliedReportingOverflow(by: other)
         return isOverflow ? ((self < 0) == (other < 0) ? .max : .min) : product
     }
 
-    /// The quotient rounded towards the past, so that time before 1970 counts like time after it.
+    /// Divides and rounds towards negative infinity, so that times before and after 1970 round in the same direction.
     ///
-    /// `divisor` is a positive constant of the caller.
+    /// `divisor` must be positive.
     package func flooredQuotient(by divisor: Int64) -> Int64 {
         let quotient = self / divisor
         return self % divisor < 0 ? quotient - 1 : quotient
     }
 
-    /// What `flooredQuotient` leaves: 0 up to the divisor.
+    /// Returns the remainder of `flooredQuotient`, which is in `0..<divisor`.
     package func flooredRemainder(by divisor: Int64) -> Int64 {
         let remainder = self % divisor
         return remainder < 0 ? remainder + divisor : remainder

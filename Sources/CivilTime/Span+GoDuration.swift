@@ -1,9 +1,9 @@
 extension Span {
-    /// Reads a duration as Go writes them: decimal numbers with units, as in `1h30m`, `90s`, `1.5h`, `300ms`, `-2s`.
+    /// Parses a Go duration, such as `1h30m`, `90s`, `1.5h`, `300ms` or `-2s`.
     ///
-    /// Units: `ns`, `us` (or `µs`), `ms`, `s`, `m`, `h`, in any order, each as often as one likes; `0` needs none. What
-    /// is finer than a millisecond is cut off. Refused: what Go refuses, among it anything beyond 2⁶³ nanoseconds
-    /// (292 years).
+    /// The units are `ns`, `us` (or `µs`), `ms`, `s`, `m` and `h`. They may repeat and come in any order, and `0` needs
+    /// none. The result is truncated to milliseconds. Returns nil for input that Go rejects, including a duration of
+    /// more than 2⁶³ nanoseconds (292 years).
     public init?(goDuration text: String) {
         guard var reader = TextReader(text) else { return nil }
         let isNegative = reader.next == UInt8(ascii: "-")
@@ -26,7 +26,7 @@ extension Span {
 }
 
 extension TextReader {
-    /// One number with its unit, in nanoseconds.
+    /// Parses one number with its unit, and returns nanoseconds.
     fileprivate mutating func goDurationPart() -> Int64? {
         let hasWhole = next != UInt8(ascii: ".")
         guard let whole = hasWhole ? number() : 0 else { return nil }
@@ -38,13 +38,14 @@ extension TextReader {
         }
         guard let unit = goUnit() else { return nil }
         let (product, isTooLarge) = whole.multipliedReportingOverflow(by: unit)
-        // A billion billionths of an hour pass 64 bits: the hour's part is taken in two steps.
+        // `billionths * unit` can overflow 64 bits if the unit is an hour, so multiply in two parts.
         let fraction = billionths / 1000 * unit / 1_000_000 + billionths % 1000 * unit / 1_000_000_000
         let (sum, isOverflow) = product.addingReportingOverflow(fraction)
         return isTooLarge || isOverflow ? nil : sum
     }
 
-    /// Digits after a decimal point as billionths; Go drops those after the ninth. Nil without any.
+    /// Parses the digits after a decimal point as billionths, ignoring any after the ninth. Returns nil if there is no
+    /// digit.
     private mutating func goFraction() -> Int64? {
         let start = position
         var value: Int64 = 0
@@ -56,7 +57,7 @@ extension TextReader {
         return position > start ? value : nil
     }
 
-    /// Nanoseconds of the unit that comes next.
+    /// Parses a unit, and returns its length in nanoseconds.
     private mutating func goUnit() -> Int64? {
         if take(UInt8(ascii: "h")) { return 3_600_000_000_000 }
         if take(UInt8(ascii: "s")) { return 1_000_000_000 }

@@ -1,8 +1,8 @@
 extension Span {
-    /// Reads an ISO 8601 duration of fixed length: `P1W`, or days, hours, minutes, seconds as in `P1DT12H`, `PT0.5S`.
+    /// Parses an ISO 8601 duration of fixed length, such as `P1W`, `P1DT12H` or `PT0.5S`.
     ///
-    /// The last part may have a fraction of 1 to 9 digits (what is finer than a millisecond is cut off). Refused:
-    /// years and months, which have no fixed length; signs; an empty duration; what does not fit `Span`.
+    /// The last component may have a fraction of 1 to 9 digits, which is truncated to milliseconds. Returns nil for
+    /// years and months, whose length varies, and for a sign, an empty duration or an overflow.
     public init?(iso8601 text: String) {
         guard var reader = TextReader(text), reader.take(UInt8(ascii: "P")) else { return nil }
         var total: Int64 = 0
@@ -27,7 +27,7 @@ extension Span {
                 reader.take(letter)
             else { return nil }
             total = sum
-            // ISO 8601 has weeks alone; the other parts go from large to small, each at most once.
+            // In ISO 8601, weeks cannot be combined with other units. The others appear at most once, largest first.
             isFinished = isFinished || letter == UInt8(ascii: "W")
             partsLeft = Self.parts[max(index + 1, 2)...]
         }
@@ -58,7 +58,7 @@ extension Span {
         return text
     }
 
-    /// Thousandths as a decimal fraction without zeros at its end.
+    /// Formats thousandths as decimal places without trailing zeros.
     private static func decimals(_ thousandths: UInt64) -> String {
         var digits = String(String(thousandths + 1000).dropFirst())
         while digits.hasSuffix("0") { digits.removeLast() }
@@ -68,7 +68,7 @@ extension Span {
     private static func sum(_ total: Int64, _ whole: Int64, _ billionths: Int64, of unit: Int64) -> Int64? {
         let (product, isTooLarge) = whole.multipliedReportingOverflow(by: unit)
         let (sum, isOverflow) = product.addingReportingOverflow(total)
-        // At most a week of milliseconds times a billion: fits.
+        // The product cannot overflow, because `unit` is at most a week in milliseconds.
         let (result, isOver) = sum.addingReportingOverflow(billionths * unit / 1_000_000_000)
         return isTooLarge || isOverflow || isOver ? nil : result
     }

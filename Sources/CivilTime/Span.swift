@@ -1,6 +1,6 @@
-/// A length of time, to the millisecond; negative for a way back.
+/// A signed duration, with millisecond precision.
 ///
-/// Arithmetic that would leave the range of `Int64` milliseconds stops at its ends.
+/// Arithmetic saturates at the limits of `Int64` milliseconds.
 public struct Span: Hashable, Comparable, Sendable {
     public var milliseconds: Int64
 
@@ -16,7 +16,7 @@ public struct Span: Hashable, Comparable, Sendable {
 
     public static func hours(_ count: Int64) -> Span { Span(milliseconds: count.multipliedSaturated(by: 3_600_000)) }
 
-    /// Days of 24 hours, whatever a zone does in between.
+    /// Returns `count` days of exactly 24 hours, regardless of daylight saving time.
     public static func days(_ count: Int64) -> Span { Span(milliseconds: count.multipliedSaturated(by: 86_400_000)) }
 
     public static func < (left: Span, right: Span) -> Bool { left.milliseconds < right.milliseconds }

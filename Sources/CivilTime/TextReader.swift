@@ -1,9 +1,9 @@
-/// Reads a short ASCII text from left to right; every step either takes what was asked for or moves nothing.
+/// A scanner for short ASCII strings. A method that fails to match consumes nothing.
 package struct TextReader {
     private let bytes: [UInt8]
     package private(set) var position = 0
 
-    /// Nil for a text longer than any date or duration, so that reading is bounded.
+    /// Returns nil if the string is too long to be a date or a duration, which bounds the cost of parsing.
     package init?(_ text: String, maximumByteCount: Int = 128) {
         guard text.utf8.count <= maximumByteCount else { return nil }
         bytes = Array(text.utf8)
@@ -22,7 +22,7 @@ package struct TextReader {
 
     package mutating func take(oneOf first: UInt8, _ second: UInt8) -> Bool { take(first) || take(second) }
 
-    /// Exactly `count` digits.
+    /// Parses a number of exactly `count` digits.
     package mutating func number(digits count: Int) -> Int? {
         guard position + count <= bytes.count else { return nil }
         var value = 0
@@ -35,7 +35,7 @@ package struct TextReader {
         return value
     }
 
-    /// As many digits as there are; nil without any, or beyond `Int64`.
+    /// Parses a run of digits. Returns nil if there is none, or if the number overflows `Int64`.
     package mutating func number() -> Int64? {
         let start = position
         var value: Int64 = 0
@@ -52,7 +52,7 @@ package struct TextReader {
         return position > start ? value : nil
     }
 
-    /// The 1 to 9 digits after a decimal point, as billionths; nil for none or more than nine.
+    /// Parses the digits after a decimal point as billionths. Returns nil unless there are 1 to 9 of them.
     package mutating func billionths() -> Int64? {
         let start = position
         var value: Int64 = 0

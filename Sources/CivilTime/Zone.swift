@@ -1,8 +1,8 @@
 private import Synchronization
 
-/// A time zone of the IANA database: what clocks in some place show at each instant.
+/// A time zone of the IANA database.
 ///
-/// A zone is cheap to make, copy and ask: its rules are worked out once and shared by all values of the same name.
+/// A zone is cheap to create, copy and query, because its transitions are computed once and cached by name.
 public struct Zone: Sendable {
     private let table: ZoneTable
 
@@ -10,8 +10,8 @@ public struct Zone: Sendable {
 
     public static let utc = Zone(table: .utc)
 
-    /// The zone with exactly that name in the IANA database (also an old name that it still links), upper and lower
-    /// case as there; nil for anything else, such as abbreviations (`PST`), offsets (`GMT+3`), paths and `Local`.
+    /// Looks up an IANA name or one of its old aliases, case-sensitively. Returns nil for anything else, such as an
+    /// abbreviation (`PST`), an offset (`GMT+3`), a path or `Local`.
     public init?(identifier: String) {
         if identifier == "UTC" {
             self = .utc
@@ -27,21 +27,21 @@ public struct Zone: Sendable {
     /// All names of the IANA database, in no order.
     package static var identifiers: some Sequence<String> { ZoneData.names }
 
-    /// Seconds that the zone's clocks are ahead of UTC at that instant.
+    /// Returns the zone's offset from UTC at that instant, in seconds.
     public func offsetSeconds(at instant: Instant) -> Int {
         Int(table.period(at: instant.secondsRoundedDown).offsetSeconds)
     }
 
-    /// What the zone's clocks show at that instant, milliseconds cut off.
+    /// Returns the local time at that instant, truncated to seconds.
     public func civil(at instant: Instant) -> CivilDateTime {
         let seconds = instant.secondsRoundedDown
         return CivilDateTime(clockSeconds: seconds + table.period(at: seconds).offsetSeconds)
     }
 
-    /// The instants at which the zone's clocks show that time: one, none or two.
+    /// Converts a local time to an instant. Around a clock change there may be none, or two.
     public func resolve(_ local: CivilDateTime) -> LocalTime {
         let clock = local.clockSeconds
-        // No zone was ever further from UTC than this.
+        // The result must be in this window, because no zone has ever had a larger UTC offset.
         let (earliest, latest) = (clock - Self.farthestOffsetSeconds, clock + Self.farthestOffsetSeconds)
         var first: Int64?
         var transition = earliest
@@ -49,7 +49,7 @@ public struct Zone: Sendable {
         while true {
             let candidate = clock - period.offsetSeconds
             if candidate < period.start {
-                // The clocks went from before `clock` to after it: it was skipped.
+                // This transition jumps over the local time, so that time is in a gap.
                 if first == nil { return .gap(before: Instant(seconds: transition)) }
                 break
             }
@@ -65,7 +65,7 @@ public struct Zone: Sendable {
         return .unique(Instant(seconds: first))
     }
 
-    /// The stretch of constant offset around a second since the epoch.
+    /// Returns the period of constant UTC offset that contains this Unix time.
     package func period(at second: Int64) -> ZonePeriod { table.period(at: second) }
 
     private static let farthestOffsetSeconds: Int64 = 26 * 3600
@@ -84,7 +84,7 @@ extension Zone: CustomStringConvertible {
     public var description: String { identifier }
 }
 
-/// The tables made so far, one for each name that exists.
+/// A cache of zone tables, by IANA name.
 private struct ZoneTables {
     private var known: [String: ZoneTable] = [:]
 

@@ -1,8 +1,8 @@
 private import CScheduler0Zones
 
-/// The IANA database as it is compiled in; `Fixtures/zones/update.py` writes it and says how a line is read.
+/// The embedded IANA database. `Fixtures/zones/update.py` generates it and documents its format.
 enum ZoneData {
-    /// The two parts of a zone's line after its names: changes and yearly rule. Nil unless there is exactly that name.
+    /// Returns a zone's list of transitions and its yearly rule, both unparsed, or nil if the name is unknown.
     static func line(of name: String) -> (changes: Substring, rule: Substring)? {
         guard let place = places[name] else { return nil }
         let parts = String(decoding: text[place], as: UTF8.self).split(separator: "|", omittingEmptySubsequences: false)
@@ -15,7 +15,7 @@ enum ZoneData {
         UnsafeRawBufferPointer(start: zones_text(), count: zones_text_length())
     }
 
-    /// Where the line of each name stands.
+    /// The byte range of each zone's line in the database, by name.
     private static let places: [String: Range<Int>] = {
         var places: [String: Range<Int>] = [:]
         places.reserveCapacity(640)
@@ -28,14 +28,14 @@ enum ZoneData {
     }()
 }
 
-/// How a zone's clocks are changed every year: from standard time at `start`, back to it at `end`.
+/// A recurring rule for daylight saving time, which begins at `start` and ends at `end` each year.
 struct YearlyRule {
     private let standard: Int64
     private let daylight: Int64
     private let start: YearlyDate
     private let end: YearlyDate
 
-    /// Nil for an empty text: the clocks stay as they are.
+    /// Returns nil for an empty string, which means that the zone has no daylight saving time.
     init?(_ text: Substring) {
         let parts = text.split(separator: " ")
         guard parts.count == 4, let standard = Int64(parts[0]), let daylight = Int64(parts[1]),
@@ -44,7 +44,7 @@ struct YearlyRule {
         (self.standard, self.daylight, self.start, self.end) = (standard, daylight, start, end)
     }
 
-    /// The two changes of a year, in their order.
+    /// Returns the year's two transitions in chronological order.
     func changes(in year: Int) -> [(second: Int64, offset: Int64)] {
         let there = (second: start.clockSeconds(in: year) - standard, offset: daylight)
         let back = (second: end.clockSeconds(in: year) - daylight, offset: standard)
@@ -52,14 +52,14 @@ struct YearlyRule {
     }
 }
 
-/// Such as the last Sunday of March at two: `3.5.0/7200`.
+/// The date and time of a yearly transition. For example, `3.5.0/7200` is 02:00 on the last Sunday of March.
 private struct YearlyDate {
     let month: Int
-    /// 1 to 5, 5 being the last there is.
+    /// Which occurrence of the weekday in the month, from 1 to 5. The value 5 means the last.
     let week: Int
     /// 0 for Sunday.
     let weekday: Int
-    /// May lie outside the day.
+    /// Seconds after local midnight. This may be negative, or more than a day.
     let second: Int64
 
     init?(_ text: Substring) {
@@ -68,7 +68,7 @@ private struct YearlyDate {
         (month, week, weekday, second) = (numbers[0], numbers[1], numbers[2], Int64(numbers[3]))
     }
 
-    /// What the clocks show then, as seconds since the first of 1970.
+    /// Returns the local time of the transition in that year, as seconds since 1970-01-01T00:00:00.
     func clockSeconds(in year: Int) -> Int64 {
         let first = CivilDate.daysSinceEpoch(year: year, month: month, day: 1)
         var day = (weekday - CivilDate.weekday(daysSinceEpoch: first) + 7) % 7 + (week - 1) * 7

@@ -1,15 +1,15 @@
-/// A stretch of time in which a zone keeps one offset. All numbers are seconds.
+/// An interval in which a zone's UTC offset is constant. All values are in seconds.
 ///
-/// It may be a part of a longer stretch: a neighbour may have the same offset.
+/// Adjacent periods may have the same offset.
 package struct ZonePeriod: Hashable, Sendable {
-    /// The first second, since the epoch.
+    /// The inclusive start, as a Unix time.
     package let start: Int64
-    /// The second after the last.
+    /// The exclusive end, as a Unix time.
     package let end: Int64
-    /// What clocks are ahead of UTC.
+    /// The offset from UTC, in seconds.
     package let offsetSeconds: Int64
-    /// The first clock time (see `CivilDateTime.clockSeconds`) of the period that no clock of the zone has shown before;
-    /// later than `start + offsetSeconds` after the clocks were put back.
+    /// The first local time (see `CivilDateTime.clockSeconds`) in this period that did not also occur in an earlier
+    /// one. It is later than `start + offsetSeconds` if the period begins with the clocks going back.
     package let firstNewClock: Int64
 
     func shifted(by seconds: Int64) -> ZonePeriod {

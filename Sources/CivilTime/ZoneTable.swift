@@ -1,9 +1,10 @@
-/// All periods of one zone, worked out when it is first asked for: some 20 µs, and some tens of nanoseconds a look-up.
+/// All periods of one zone, computed on first use. Building a table takes about 20 µs, and a lookup tens of
+/// nanoseconds.
 final class ZoneTable: Sendable {
     let identifier: String
-    /// In order, without holes.
+    /// The periods are sorted and contiguous.
     private let periods: [ZonePeriod]
-    /// From here on the periods of the 400 years before come again.
+    /// The Unix time at which the table ends. Later times are looked up in its last 400 years, which repeat.
     private let repeated: Int64
 
     static let utc = ZoneTable(identifier: "UTC", changes: [(.min / 2, 0)], repeated: .max)
@@ -17,8 +18,8 @@ final class ZoneTable: Sendable {
         }
         var repeated = Int64.max
         if let rule = YearlyRule(line.rule), let last = changes.last?.second {
-            // The rules repeat with the Gregorian calendar, whose 400 years are a whole number of weeks. One year more
-            // gives the last period its end.
+            // The rules repeat every 400 years, as the Gregorian calendar and its weekdays do. One extra year is
+            // computed so that the last period has an end.
             repeated = last + Self.calendarCycleSeconds + 366 * 86_400
             let year = CivilDate(daysSinceEpoch: Int(last / 86_400)).year
             for change in (year...year + 403).flatMap(rule.changes)

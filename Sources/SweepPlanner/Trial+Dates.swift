@@ -57,8 +57,8 @@ extension Trial {
         }
     }
 
-    /// Whether earlier variants have shown that the test's fixed dates make it fail from this start. A failure does not
-    /// count if the test passed on a later date, since the test may only need to start on a working day.
+    /// Whether earlier variants have shown that the test's hard-coded dates make it fail from this start. A failure
+    /// does not count if the test passed on a later date, since the test may only need to start on a working day.
     private func isKnownToFail(on start: Instant) -> Bool {
         let passes = earlier.filter { $0.outcome == .passed }.compactMap { result -> Int64? in
             guard case .start(_, let date)? = try? Variant(id: result.variant, catalogue) else { return nil }

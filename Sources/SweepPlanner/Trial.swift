@@ -18,7 +18,7 @@ package struct Trial {
     /// Interrupts the judgement until the front end has made this run. A nil variant asks for a plain run.
     struct MissingRun: Error { let variant: Variant? }
 
-    /// How often a race is tried before it counts as passed, and again to see a failure repeat.
+    /// The number of attempts to provoke a race before it counts as passed. Confirming a failure gets as many again.
     private static let raceTries = 3
 
     private let planned: Variant

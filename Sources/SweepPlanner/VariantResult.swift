@@ -6,7 +6,7 @@ package struct VariantResult: Codable, Sendable {
         case reported = "notRetried"
         /// The test depends on when a webhook arrives, which the event changes.
         case tiedToTiming
-        /// The world shows a mistake that no assertion notices. It is listed among the risks, without a reproduction.
+        /// The trace shows a bug that no assertion notices. It is listed among the risks, without a reproduction.
         case unnoticed
         /// A webhook to a host that the passing run did not call was not sent.
         case withheld
@@ -25,7 +25,7 @@ package struct VariantResult: Codable, Sendable {
     var caller: String?
     /// The lines of the webhook handler, or its method and path if the lines are unknown.
     var handler: String?
-    /// The ID of the variant under which the test fails. It is nil unless this is a finding or a risk that has one.
+    /// The ID of the variant under which the test fails. Only a finding or a reproducible risk has one.
     package internal(set) var reproduction: String?
     var failure: TestFailure?
     var differences: [String]?

@@ -1,6 +1,6 @@
 /// Finds the name that a misspelt one probably meant.
 package enum EditDistance {
-    /// The known word nearest to `word`, unless all are too far away.
+    /// Returns the known word with the smallest edit distance from `word`, or nil if none is close enough.
     package static func nearest(to word: String, among known: some Sequence<String>) -> String? {
         let best = known.map { (word: $0, distance: between(word, $0)) }.min { $0.distance < $1.distance }
         guard let best, best.distance <= 1 + word.count / 4 else { return nil }
@@ -12,7 +12,7 @@ package enum EditDistance {
         between(Array(one.lowercased()), Array(other.lowercased()), limit: .max) ?? .max
     }
 
-    /// The same for bytes as they are; nil above the limit.
+    /// Returns the case-sensitive edit distance between two byte strings, or nil if it exceeds `limit`.
     package static func between(bytes one: [UInt8], _ other: [UInt8], limit: Int) -> Int? {
         between(one, other, limit: limit)
     }

@@ -1,7 +1,7 @@
-/// A JSON value as the wire has it: members keep their order, integers stay exact.
+/// A JSON value that preserves the order of object fields and the exact value of integers.
 ///
-/// Foundation's coders neither keep key order nor say where a text is wrong; this server promises the same bytes for
-/// the same request and the real server's words for a syntax error, so it reads and writes JSON itself.
+/// The mock must return the same bytes for the same request, and the real server's message for a syntax error.
+/// Foundation's coders neither preserve key order nor report an error's position, so this module has its own.
 public enum JSON: Hashable, Sendable {
     case null
     case bool(Bool)
@@ -9,7 +9,7 @@ public enum JSON: Hashable, Sendable {
     case int(Int64)
     /// Any other number a double can hold.
     case double(Double)
-    /// A number beyond 64 bits and beyond a double, or an integer beyond 64 bits, as it was written.
+    /// The original text of an integer that overflows `Int64`, or of another number that overflows `Double`.
     case bigNumber(String)
     case string(String)
     case array([JSON])
@@ -45,16 +45,16 @@ extension JSON {
         }
     }
 
-    /// The member `key`; nil when this is no object or has no such member.
+    /// The value of the field `key`, or nil if this is not an object or has no such field.
     public subscript(key: String) -> JSON? { objectValue?[key] }
 
-    /// The element at `index`; nil when this is no array or is shorter.
+    /// The element at `index`, or nil if this is not an array or the index is out of bounds.
     public subscript(index: Int) -> JSON? {
         guard case .array(let elements) = self, elements.indices.contains(index) else { return nil }
         return elements[index]
     }
 
-    /// The word for this kind of value, as JSON Schema says it.
+    /// The name of this value's type in JSON Schema.
     public var kindName: String {
         switch self {
         case .null: "null"

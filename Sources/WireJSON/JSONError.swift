@@ -1,8 +1,6 @@
-/// Why a text is no JSON, in the words of Go's decoder, which clients of the real server see.
-///
-/// Read in source: server-behaviour 4 (general) and 0.2.
+/// A JSON syntax error. Its message is that of Go's decoder, which clients of the real server see.
 public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// For callers that word some errors themselves.
+    /// The category of an error, for callers that replace some messages with their own.
     package enum Kind: Sendable {
         case invalidCharacter, tooDeep, duplicateKey, other
     }
@@ -20,12 +18,12 @@ public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
         self.offset = offset
     }
 
-    /// The same error in a text that has `count` more bytes before it.
+    /// Returns this error with `count` added to its offset.
     package func shifted(by count: Int) -> JSONError { JSONError(kind, message: message, offset: offset + count) }
 
     public var description: String { "\(message) (byte \(offset))" }
 
-    // Without `kind`, which users cannot set: an error that they build still equals the thrown one.
+    // Equality ignores `kind`, which users cannot set, so that an error that they create can equal a thrown one.
     public static func == (left: JSONError, right: JSONError) -> Bool {
         left.message == right.message && left.offset == right.offset
     }

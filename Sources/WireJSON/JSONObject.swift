@@ -1,12 +1,12 @@
-/// The members of a JSON object in the order they were written.
+/// The fields of a JSON object, in the order in which they were written.
 ///
-/// Objects on this wire have a few dozen members at most, where a scan beats hashing.
+/// The API's objects have a few dozen fields at most, so a linear search is faster than a hash table.
 public struct JSONObject: Sendable {
     public private(set) var members: [(key: String, value: JSON)]
 
     public init() { members = [] }
 
-    /// Members whose keys are known to be distinct.
+    /// Creates an object. The caller must ensure that the keys are distinct.
     public init(_ members: [(key: String, value: JSON)]) { self.members = members }
 
     public var count: Int { members.count }
@@ -15,7 +15,7 @@ public struct JSONObject: Sendable {
 
     public subscript(key: String) -> JSON? {
         get {
-            // By index: a member that is passed over is not copied.
+            // Iterating by index avoids copying the fields that do not match.
             for index in members.indices where members[index].key == key { return members[index].value }
             return nil
         }
@@ -28,12 +28,12 @@ public struct JSONObject: Sendable {
         }
     }
 
-    /// Adds a member whose key is known to be new.
+    /// Appends a field. The caller must ensure that the key is new.
     public mutating func append(_ key: String, _ value: JSON) { members.append((key, value)) }
 
     public mutating func reserveCapacity(_ count: Int) { members.reserveCapacity(count) }
 
-    /// Drops all but the last member of each key, which is what Go and JavaScript read of a repeated key.
+    /// Keeps only the last value of each duplicate key, as Go and JavaScript do.
     mutating func keepLastOfRepeatedKeys() {
         var seen: [String: Int] = [:]
         var kept: [(key: String, value: JSON)] = []
@@ -60,7 +60,7 @@ extension JSONObject: Sequence {
 }
 
 extension JSONObject: Hashable {
-    /// Equal when the members are, whatever their order.
+    /// Two objects are equal if they have the same fields, in any order.
     public static func == (left: JSONObject, right: JSONObject) -> Bool {
         guard left.count == right.count else { return false }
         if zip(left.members, right.members).allSatisfy({ $0.key == $1.key && $0.value == $1.value }) { return true }

@@ -1,5 +1,5 @@
 extension JSONParser {
-    /// Reads a string literal; `position` stands on its opening quote.
+    /// Parses a string literal. `position` must be at its opening quote.
     mutating func string() throws(JSONError) -> String {
         position += 1
         let start = position

@@ -1,8 +1,8 @@
 extension JSON {
-    /// Reads one JSON text.
+    /// Parses a JSON document.
     ///
-    /// Bytes that are no UTF-8 and lone surrogates read as U+FFFD; of a repeated key the last value counts (both as Go
-    /// and JavaScript do). Nesting deeper than `maximumDepth` is refused.
+    /// As in Go and JavaScript, invalid UTF-8 and lone surrogates become U+FFFD, and the last value of a duplicate key
+    /// wins. Nesting deeper than `maximumDepth` is an error.
     public static func parse(_ bytes: [UInt8], maximumDepth: Int = 512) throws(JSONError) -> JSON {
         var parser = JSONParser(bytes: bytes, depthLeft: maximumDepth)
         return try parser.document()
@@ -104,7 +104,7 @@ struct JSONParser {
         let members = object.members
         guard members.count > 1 else { return false }
         if members.count > 32 { return Set(members.map(\.key)).count < members.count }
-        // Only keys that agree in a cheap digest are compared.
+        // This is a 64-bit Bloom filter. A key is compared with earlier ones only if its bit is already set.
         var seen: UInt64 = 0
         for index in members.indices {
             let bit = Self.digest(of: members[index].key)
@@ -114,7 +114,8 @@ struct JSONParser {
         return false
     }
 
-    /// One of 64 bits; all of them for a key outside ASCII, which may equal one that is spelled with other bytes.
+    /// Hashes a key to one of 64 bits. A non-ASCII key gets all bits, because Swift may treat it as equal to a key with
+    /// different bytes.
     private static func digest(of key: String) -> UInt64 {
         var (sum, all): (UInt8, UInt8) = (0, 0)
         for byte in key.utf8 { (sum, all) = (sum &* 31 &+ byte, all | byte) }
@@ -162,7 +163,7 @@ struct JSONParser {
 
     func endOfInput() -> JSONError { JSONError(message: "unexpected end of JSON input", offset: bytes.count) }
 
-    /// The byte at `position` does not belong there.
+    /// Returns the error for an unexpected byte at `position`.
     func unexpected(_ place: String) -> JSONError {
         guard position < bytes.count else { return endOfInput() }
         return JSONError(

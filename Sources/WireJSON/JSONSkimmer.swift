@@ -1,7 +1,6 @@
-/// Goes through a long JSON text without building its values: it tells where members and elements lie, so that each can be
-/// parsed by itself.
+/// Finds the byte ranges of the fields and elements in a large JSON document, so that each can be parsed separately.
 ///
-/// Of what lies between it sees only where it ends; parsing that finds what is wrong there.
+/// It does not validate the values that it skips. Their syntax errors are found when they are parsed.
 public struct JSONSkimmer {
     private let bytes: UnsafeRawBufferPointer
     private var position: Int
@@ -13,7 +12,7 @@ public struct JSONSkimmer {
         end = range.upperBound
     }
 
-    /// Where the members of an object lie, in their order; nil when the text is something else.
+    /// Returns the key and byte range of each field in order, or nil if the document is not an object.
     public static func members(of bytes: UnsafeRawBufferPointer) throws -> [(key: String, value: Range<Int>)]? {
         var skimmer = JSONSkimmer(bytes, 0..<bytes.count)
         var members: [(key: String, value: Range<Int>)] = []
@@ -31,7 +30,7 @@ public struct JSONSkimmer {
         return isObject ? members : nil
     }
 
-    /// Calls `each` with the place of every element of the list that lies in `range`; false when it is no list.
+    /// Calls `each` with the byte range of every element of the array in `range`. Returns false if it is not an array.
     public static func elements(
         of bytes: UnsafeRawBufferPointer, in range: Range<Int>, _ each: (Range<Int>) throws -> Void
     ) throws -> Bool {
@@ -39,7 +38,7 @@ public struct JSONSkimmer {
         return try skimmer.list(from: "[", to: "]") { try each($0.skipValue()) }
     }
 
-    /// The value that lies in `range`.
+    /// Parses the value in `range`.
     public static func value(of bytes: UnsafeRawBufferPointer, in range: Range<Int>) throws -> JSON {
         do throws(JSONError) { return try JSON.parse(Array(bytes[range])) } catch {
             throw error.shifted(by: range.lowerBound)

@@ -1,18 +1,17 @@
 extension JSON {
-    /// The compact text, members in their order.
+    /// Returns compact JSON, with the fields in their original order.
     ///
-    /// `escapingHTML` writes `<`, `>`, `&` as `\u003c` …, as Go's encoder does.
-    /// Read in source: server-behaviour 0.1.
+    /// `escapingHTML` writes `<`, `>` and `&` as escapes such as `\u003c`, as the real server's Go encoder does.
     public func serialized(escapingHTML: Bool = true) -> [UInt8] {
         var writer = JSONWriter(escapingHTML: escapingHTML)
         writer.write(self)
         return writer.written
     }
 
-    /// The compact text as a string.
+    /// The value as a string of compact JSON.
     public var text: String { String(decoding: serialized(escapingHTML: false), as: UTF8.self) }
 
-    /// The text for people: two spaces of indentation, one member a line.
+    /// Returns JSON with one field per line, indented by two spaces.
     public func prettyPrinted() -> String {
         var writer = JSONWriter(escapingHTML: false)
         writer.writePretty(self, indentation: 0)
@@ -150,7 +149,7 @@ struct JSONWriter: ~Copyable {
         bytes.append(digits[Int(byte & 15)])
     }
 
-    /// The shortest text that reads back as the same double; whole numbers without fraction, as Go writes them.
+    /// Returns the shortest string that round-trips to the same double. As in Go, a whole number has no decimal point.
     private static func shortest(_ number: Double) -> String {
         if let whole = Int64(exactly: number), abs(number) < 1e15 { return String(whole) }
         return "\(number)"

@@ -1,4 +1,4 @@
-/// Why a text cannot be used as an OpenAPI document or as a schema: every fault that was found, each with its place.
+/// The errors that make an OpenAPI document or a schema unusable, each with its location.
 public struct DocumentError: Error, Hashable, Sendable, CustomStringConvertible {
     public struct Problem: Hashable, Sendable, CustomStringConvertible {
         /// Where in the document: `#/paths/~1jobs/get`.
@@ -12,7 +12,7 @@ public struct DocumentError: Error, Hashable, Sendable, CustomStringConvertible 
     /// Never empty, in the order of the document, except that a misplaced `$ref` comes first.
     public let problems: [Problem]
 
-    /// One line: the first fault and how many more there are.
+    /// One line with the first error and the number of further errors.
     public var description: String {
         guard let first = problems.first else { return "the OpenAPI document cannot be used" }
         switch problems.count {

@@ -26,7 +26,7 @@ enum DocumentFields {
     static let mediaType: Set<String> = ["schema", "example", "examples", "encoding"]
     static let response: Set<String> = ["description", "headers", "content", "links"]
 
-    /// Known fields that demand something which is not checked here.
+    /// Known fields whose requirements the validator does not check.
     static let unchecked: [String: String] = [
         "webhooks": "requests sent by the server are not checked",
         "callbacks": "requests sent by the server are not checked",

@@ -1,33 +1,33 @@
-/// Something in a document that is not understood, so that what it demands is not checked.
+/// A part of a document that the validator does not understand, and therefore skips.
 ///
-/// The document is usable all the same; findings say where the checks have a hole.
+/// The document is still usable. Findings tell the user what is not validated.
 public struct DocumentFinding: Hashable, Sendable, CustomStringConvertible {
     public enum Kind: String, Hashable, Sendable {
-        /// A keyword that neither JSON Schema nor OpenAPI knows.
+        /// A keyword that neither JSON Schema nor OpenAPI defines.
         case unknownKeyword
-        /// A keyword that exists and is not checked here, or not in this dialect.
+        /// A standard keyword that the validator does not support, either at all or in this dialect.
         case unsupportedKeyword
-        /// A keyword with a value it cannot have; it is not applied.
+        /// A keyword with an invalid value. It is ignored.
         case malformedKeyword
         case unknownFormat
-        /// A regular expression that is wrong or uses what is not supported.
+        /// A regular expression that is invalid or uses an unsupported feature.
         case unsupportedPattern
-        /// A reference to a text that was not given.
+        /// A reference to an external document that was not provided.
         case externalReference
         /// A field of an OpenAPI object that is not known.
         case unknownField
         /// A field of an OpenAPI object that is known and not checked.
         case uncheckedField
-        /// A field of an OpenAPI object with a value it cannot have; it is not used.
+        /// A field of an OpenAPI object with an invalid value. It is ignored.
         case malformedField
-        /// A media type whose bodies cannot be read, so that their schema is not applied.
+        /// A media type whose bodies cannot be parsed, and so are not validated against their schema.
         case uncheckedMediaType
     }
 
     public let kind: Kind
     /// Where in the document: `#/components/schemas/Job/minlength`.
     public let pointer: String
-    /// What is there and what it means for the checks.
+    /// Describes the problem and its effect on validation.
     public let message: String
 
     public var description: String { "\(pointer): \(message)" }

@@ -1,26 +1,26 @@
 import WireJSON
 
-/// A value inside a document, together with its place.
+/// A value inside a document, with its location.
 struct DocumentPart {
     let json: JSON
-    /// Without the `#`.
+    /// The JSON pointer to the value, without a leading `#`.
     let pointer: String
-    /// The text it stands in, as ``SchemaLocation`` numbers it, and that text's URI.
+    /// The index (as in ``SchemaLocation``) and the URI of the document that contains the value.
     var text = (number: 0, uri: "")
 
     var location: SchemaLocation { SchemaLocation(document: text.number, pointer: pointer) }
 
-    /// The place for people: `#/paths/~1jobs`.
+    /// The location as messages show it, such as `#/paths/~1jobs`.
     var display: String { text.uri + "#" + pointer }
 
     subscript(key: String) -> DocumentPart? {
         json[key].map { DocumentPart(json: $0, pointer: JSONPointer.appending(key, to: pointer), text: text) }
     }
 
-    /// The members of an object, in order; none for any other value.
+    /// An object's fields in order. This is empty for other values.
     var members: [(key: String, part: DocumentPart)] { members { _ in true } }
 
-    /// The members that are no extensions.
+    /// The fields other than `x-…` extensions.
     var ownMembers: [(key: String, part: DocumentPart)] { members { !$0.hasPrefix("x-") } }
 
     private func members(where isWanted: (String) -> Bool) -> [(key: String, part: DocumentPart)] {
@@ -32,14 +32,14 @@ struct DocumentPart {
         }
     }
 
-    /// The elements of a list; none for any other value.
+    /// An array's elements. This is empty for other values.
     var elements: [DocumentPart] {
         (json.arrayValue ?? []).enumerated().map { index, element in
             DocumentPart(json: element, pointer: "\(pointer)/\(index)", text: text)
         }
     }
 
-    /// The `x-…` members.
+    /// The `x-…` extension fields.
     var extensions: [String: JSON] {
         var result: [String: JSON] = [:]
         for member in json.objectValue?.members ?? [] where member.key.hasPrefix("x-") {

@@ -46,7 +46,7 @@ extension DocumentReader {
         return isIgnored ? nil : parameter(part, name: name, location: location, standard: standard)
     }
 
-    /// A parameter or response header.
+    /// Reads the definition of a parameter or a response header.
     private func parameter(
         _ part: DocumentPart, name: String, location: Parameter.Location, standard: Parameter.Style
     ) -> Parameter {
@@ -83,7 +83,7 @@ extension DocumentReader {
 
     func responses(of operation: DocumentPart) -> [Response] {
         guard let part = operation["responses"] else {
-            // Optional since OpenAPI 3.1.
+            // `responses` is optional since OpenAPI 3.1.
             if root.json["openapi"]?.stringValue?.hasPrefix("3.0") == true {
                 problem(operation, "an operation needs responses")
             }
@@ -112,7 +112,7 @@ extension DocumentReader {
         if let known = readResponses[part.display] { return known }
         checkFields(of: part, DocumentFields.response)
         let headers = (part["headers"]?.ownMembers ?? []).compactMap { name, member -> Parameter? in
-            // OpenAPI: a header called Content-Type is ignored, the media types speak for it.
+            // OpenAPI says to ignore a header named Content-Type, because `content` already defines it.
             guard name.lowercased() != "content-type", isObject(member, "a header"), let header = resolved(member)
             else {
                 return nil
@@ -138,13 +138,13 @@ extension DocumentReader {
         }
     }
 
-    /// `type: string`, with a format perhaps: any bytes will do.
+    /// Whether the schema is only `type: string` with an optional format, and so accepts any body.
     private func isPlainString(_ schema: JSON) -> Bool {
         schema["type"] == "string"
             && (schema.objectValue?.keys ?? []).allSatisfy { ["type", "format", "description"].contains($0) }
     }
 
-    /// Compiles what no operation refers to, so that it is named too if it is not understood.
+    /// Compiles the components, so that problems are also reported in those that no operation refers to.
     func readComponents() -> [String: Schema] {
         var schemas: [String: Schema] = [:]
         guard let components = root["components"], isObject(components, "components") else { return schemas }

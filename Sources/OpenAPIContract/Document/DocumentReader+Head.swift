@@ -17,7 +17,7 @@ extension DocumentReader {
         return (text(info, "title") ?? "", text(info, "version") ?? "")
     }
 
-    /// The longest first, so that the most exact one is tried first.
+    /// Returns the paths of the server URLs, longest first, so that the most specific one is tried first.
     func serverPrefixes() -> [String] {
         let servers = root["servers"]?.elements ?? []
         let prefixes = servers.compactMap { server -> String? in
@@ -58,7 +58,7 @@ extension DocumentReader {
         return schemes
     }
 
-    /// Puts every operation into one table, reporting paths that are wrong or in each other's way.
+    /// Builds the route table, and reports invalid or conflicting paths.
     func routes(of operations: [Operation]) -> RouteTable {
         var table = RouteTable()
         guard let paths = root["paths"] else {

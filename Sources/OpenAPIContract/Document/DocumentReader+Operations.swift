@@ -13,7 +13,8 @@ extension DocumentReader {
         return operations
     }
 
-    /// A path item may be a reference; in 3.1 its own fields then count too, which only summaries are used for.
+    /// Resolves a path item, which may be a reference. Fields beside that reference are ignored, and are reported unless
+    /// they are a summary or a description.
     private func pathItem(_ item: DocumentPart) -> DocumentPart? {
         checkFields(of: item, DocumentFields.pathItem)
         guard item["$ref"] != nil else { return item }
@@ -58,7 +59,7 @@ extension DocumentReader {
             pointer: part.display)
     }
 
-    /// Names in the path and declared path parameters should be the same.
+    /// Checks that the variables of the path template match the declared path parameters.
     private func checkTemplate(_ template: String, _ parameters: [Parameter], _ part: DocumentPart) {
         guard case .success(let parsed) = PathTemplate.parse(template) else { return }
         let declared = parameters.filter { $0.location == .path }.map(\.name)

@@ -1,18 +1,18 @@
 import WireJSON
 
-/// Reads the OpenAPI part of a document, collecting everything wrong and everything not understood.
+/// Parses the OpenAPI objects of a document, and collects its errors and unsupported parts.
 final class DocumentReader {
     let root: DocumentPart
     let compiler: SchemaCompiler
     let table: SchemaTable
-    /// Where the references of the document itself lead.
+    /// Caches the targets of the root document's references.
     private var partByReference: [String: DocumentPart] = [:]
-    /// What was read already, by pointer: shared parts are read, and what is odd about them named, once.
+    /// These caches, keyed by pointer, ensure that a shared part is parsed and its problems are reported only once.
     var readParameters: [String: Parameter] = [:]
     var readResponses: [String: (headers: [Parameter], content: [MediaType])] = [:]
     var readRequestBodies: [String: RequestBody] = [:]
 
-    /// References in a row before they count as a circle.
+    /// A longer chain of references is treated as a cycle.
     private static let maximumHops = 32
 
     init(_ json: JSON, dialect: Dialect, resources: [String: JSON], files: ReferencedFiles?) {
@@ -28,7 +28,7 @@ final class DocumentReader {
         compiler.finding(kind, part.display, message)
     }
 
-    /// Names the members of `part` that are not among `fields`, or are not checked.
+    /// Reports the fields of `part` that are not in `fields`, or that the validator does not check.
     func checkFields(of part: DocumentPart, _ fields: Set<String>) {
         for key in part.json.objectValue?.keys ?? [] where !key.hasPrefix("x-") {
             if !fields.contains(key), let member = part[key] {
@@ -42,7 +42,7 @@ final class DocumentReader {
         }
     }
 
-    /// Follows `$ref`; nil when it leads nowhere, which is then reported.
+    /// Resolves `$ref`. Reports a reference that cannot be resolved, and returns nil for it.
     func resolved(_ part: DocumentPart) -> DocumentPart? {
         var part = part
         for _ in 0..<Self.maximumHops {
@@ -77,7 +77,7 @@ final class DocumentReader {
         Schema(table: table, index: compiler.schema(at: part.location, part.json))
     }
 
-    /// The text field `key`; nil when it is absent or, which is reported, something else.
+    /// Returns the string field `key`, or nil if it is absent. A value of another type is reported and ignored.
     func text(_ part: DocumentPart, _ key: String) -> String? {
         guard let json = part.json[key] else { return nil }
         if case .string(let text) = json { return text }
@@ -87,7 +87,7 @@ final class DocumentReader {
         return nil
     }
 
-    /// The boolean field `key`; `standard` when it is absent or, which is reported, something else.
+    /// Returns the Boolean field `key`, or `standard` if it is absent. A value of another type is reported and ignored.
     func flag(_ part: DocumentPart, _ key: String, standard: Bool = false) -> Bool {
         guard let json = part.json[key] else { return standard }
         if case .bool(let flag) = json { return flag }
@@ -97,7 +97,7 @@ final class DocumentReader {
         return standard
     }
 
-    /// The texts of a list; what else is in it is reported.
+    /// Returns the strings in an array, and reports elements of other types.
     func texts(_ part: DocumentPart?) -> [String] {
         (part?.elements ?? []).compactMap { element in
             if case .string(let text) = element.json { return text }
@@ -106,7 +106,7 @@ final class DocumentReader {
         }
     }
 
-    /// Whether `part` is an object; reported as a problem when not.
+    /// Returns whether `part` is an object, and reports an error if it is not.
     func isObject(_ part: DocumentPart, _ what: String) -> Bool {
         if part.json.objectValue != nil { return true }
         if part.pointer.hasSuffix("/$ref") {

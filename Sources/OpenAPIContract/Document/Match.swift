@@ -1,8 +1,8 @@
-/// What a document says about a method and path.
+/// The result of looking up a method and a path in a document.
 public enum Match: Sendable {
-    /// Parameter texts are percent-decoded.
+    /// An operation matches. The values of its path parameters are percent-decoded.
     case operation(Operation, pathParameters: [String: String])
-    /// The path is known, with other methods.
+    /// The path exists, but does not support this method.
     case methodNotAllowed(allowed: [String])
     case unknownPath
 }

@@ -1,12 +1,13 @@
 /// A media type or range, without its parameters: `application/json`, `text/*`.
 public struct MediaTypeName: Hashable, Sendable, CustomStringConvertible {
-    /// In lower case.
+    /// The top-level type in lower case, such as `application`.
     public let type: String
     public let subtype: String
 
-    /// Reads `Application/JSON; charset=utf-8`; a text without slash becomes a type that matches nothing else.
+    /// Parses a value such as `Application/JSON; charset=utf-8`. A value without a slash matches no other type.
     public init(_ text: String) {
-        // Nearly every response says this, and taking it apart costs as much as checking a small one.
+        // This is a fast path. Nearly every response has this type, and parsing it costs as much as validating a small
+        // body.
         if text == "application/json" {
             (type, subtype) = ("application", "json")
             return
@@ -23,7 +24,7 @@ public struct MediaTypeName: Hashable, Sendable, CustomStringConvertible {
 
     var isForm: Bool { type == "application" && subtype == "x-www-form-urlencoded" }
 
-    /// Whether bodies of this type can be read into a value that a schema is for. A range says so of its exact types.
+    /// Whether bodies of this type can be parsed for schema validation. For a range, the body's actual type decides.
     var isReadable: Bool { isJSON || isForm || type == "text" || subtype == "*" }
 
     /// Whether `other` falls under this type or range.
@@ -31,6 +32,6 @@ public struct MediaTypeName: Hashable, Sendable, CustomStringConvertible {
         (type == "*" || type == other.type) && (subtype == "*" || subtype == other.subtype)
     }
 
-    /// Exact types before ranges, ranges of one type before all.
+    /// Ranks media types by specificity: `text/plain` is 2, `text/*` is 1, and the range of all types is 0.
     var precision: Int { (type == "*" ? 0 : 1) + (subtype == "*" ? 0 : 1) }
 }

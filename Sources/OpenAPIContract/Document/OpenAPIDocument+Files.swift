@@ -1,7 +1,7 @@
 package import WireJSON
 
 extension OpenAPIDocument {
-    /// Reads a document with the files that its references lead to. A reference to a URL stays among the findings.
+    /// Reads a document and the files that it refers to. A reference to a URL is not followed, and becomes a finding.
     package init(_ json: JSON, reading files: ReferencedFiles) throws(DocumentError) {
         while true {
             let known = files.contents.count

@@ -8,14 +8,14 @@ public struct OpenAPIDocument: Sendable {
         case withoutServerPrefix
     }
 
-    /// `info.title`
+    /// The value of `info.title`.
     public let title: String
-    /// `info.version`: that of the API, not of OpenAPI.
+    /// The API's version, from `info.version`.
     public let version: String
-    /// As written: `3.1.0`.
+    /// The value of the `openapi` field, such as `3.1.0`.
     public let openAPIVersion: String
     public let dialect: Dialect
-    /// In the order of the document.
+    /// The operations in document order.
     public let operations: [Operation]
     /// The paths of the servers' URLs, without a slash at the end: `/api/v1`; `""` for a server at the root.
     public let serverPrefixes: [String]
@@ -25,22 +25,22 @@ public struct OpenAPIDocument: Sendable {
     public let securitySchemes: [String: JSON]
     /// The `x-…` fields at the top.
     public let extensions: [String: JSON]
-    /// What is not understood and therefore not checked.
+    /// The parts of the document that the validator skips.
     public let findings: [DocumentFinding]
 
     private let routes: RouteTable
     private let placeById: [String: Int]
 
-    /// Reads a document that is already parsed. `resources` are other texts, by URI, that it refers to.
+    /// Reads a parsed document. `resources` has the external documents that it refers to, by URI.
     ///
-    /// Throws every problem at once: a wrong version, missing paths, references that lead nowhere or in a circle,
-    /// repeated operationIds, paths that exclude each other.
+    /// The thrown error lists all problems, such as an unsupported version, missing paths, dangling or circular
+    /// references, duplicate operationIds and conflicting paths.
     public init(_ json: JSON, resources: [String: JSON] = [:]) throws(DocumentError) {
         try self.init(json, resources: resources, compilesAll: true)
     }
 
-    /// Reads a document that a test has shown to be right, and spares the start work: a schema is compiled at its first use, and
-    /// what might be wrong with one is neither thrown nor among the findings.
+    /// Reads a document that is known to be valid. For a faster start, schemas are compiled lazily, so their problems
+    /// are neither thrown nor listed in `findings`.
     package init(proven json: JSON) throws(DocumentError) { try self.init(json, resources: [:], compilesAll: false) }
 
     init(_ json: JSON, resources: [String: JSON], files: ReferencedFiles? = nil, compilesAll: Bool)
@@ -101,10 +101,10 @@ public struct OpenAPIDocument: Sendable {
     /// The operation with this operationId.
     public func operation(id: String) -> Operation? { placeById[id].map { operations[$0] } }
 
-    /// The operation a request is for. Literal path segments beat templates; a HEAD the document does not describe is
-    /// the GET of the same path.
+    /// Finds the operation for a request. Literal path segments take precedence over templates, and HEAD falls back to
+    /// GET if the document does not describe it.
     ///
-    /// `path` is without query.
+    /// `path` must not include the query.
     public func match(method: String, path: String, form: PathForm = .withServerPrefix) -> Match {
         guard let (route, values) = find(path, form) else { return .unknownPath }
         let place =

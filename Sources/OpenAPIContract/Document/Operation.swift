@@ -1,17 +1,17 @@
 public import WireJSON
 
-/// One method of one path.
+/// An OpenAPI operation, which is one HTTP method on one path.
 public struct Operation: Sendable, Identifiable {
     /// The operationId; `GET /jobs` when the document gives none.
     public let id: String
-    /// In capitals.
+    /// The HTTP method in upper case.
     public let method: String
-    /// Without the server's prefix: `/jobs/{id}`.
+    /// The path without the server's prefix, such as `/jobs/{id}`.
     public let pathTemplate: String
-    /// Those of the path item included.
+    /// The parameters, including those inherited from the path item.
     public let parameters: [Parameter]
     public let requestBody: RequestBody?
-    /// In the order of the document.
+    /// The responses in document order.
     public let responses: [Response]
     /// Alternatives, each a set of schemes with their scopes; empty when no authentication is needed.
     public let security: [[String: [String]]]
@@ -31,7 +31,7 @@ public struct Operation: Sendable, Identifiable {
     }
 }
 
-/// What a request may carry.
+/// The request body that an operation accepts.
 public struct RequestBody: Sendable {
     public let isRequired: Bool
     public let content: [MediaType]

@@ -9,7 +9,7 @@ public struct Parameter: Sendable {
         case cookie
     }
 
-    /// How a list or an object is written in text.
+    /// How an array or an object is serialised in a parameter.
     public enum Style: String, Hashable, Sendable {
         case matrix
         case label
@@ -34,12 +34,12 @@ public struct Parameter: Sendable {
     public let isRequired: Bool
     public let style: Style
     public let explodes: Bool
-    /// Whether the text is JSON (`content` instead of `schema`).
+    /// Whether the value is serialised as JSON, which the document declares with `content` instead of `schema`.
     public let isJSON: Bool
     public let allowsEmptyValue: Bool
     public let isDeprecated: Bool
     public let schema: Schema?
     public let extensions: [String: JSON]
-    /// Where in the document it stands.
+    /// The parameter's location in the document.
     public let pointer: String
 }

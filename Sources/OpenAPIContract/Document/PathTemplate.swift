@@ -1,4 +1,4 @@
-/// A path with names in it, taken apart at its slashes.
+/// A path template such as `/jobs/{id}`, split into segments.
 struct PathTemplate: Hashable {
     enum Piece: Hashable {
         case text(String)
@@ -9,10 +9,10 @@ struct PathTemplate: Hashable {
     enum Segment: Hashable {
         case literal(String)
         case parameter(String)
-        /// Text and names together: `{year}-{month}`, `report.{format}`.
+        /// A segment with both literal text and variables, such as `{year}-{month}` or `report.{format}`.
         case mixed([Piece])
 
-        /// The segment without its names: two with the same shape match the same texts.
+        /// The segment with its variable names erased. Segments with the same shape match the same strings.
         var shape: Segment {
             switch self {
             case .literal: self

@@ -1,25 +1,25 @@
-/// All path templates as one tree of segments, so that finding a path takes one step a segment.
+/// A trie of path templates, in which a lookup takes one step per segment.
 struct RouteTable: Sendable {
     private struct Node: Sendable {
         var literals: [String: Int] = [:]
         var mixed: [(pieces: [PathTemplate.Piece], shape: PathTemplate.Segment, child: Int)] = []
         var parameter: Int?
-        /// The place in `routes` of the template that ends here.
+        /// The index in `routes` of the template that ends at this node.
         var route: Int?
     }
 
     struct Route: Sendable {
         let template: String
-        /// In the order of the path.
+        /// The names of the path parameters, from left to right.
         let parameterNames: [String]
-        /// The place of each operation, by method.
+        /// The index of the operation for each method.
         var operations: [(method: String, index: Int)] = []
     }
 
     private var nodes = [Node()]
     private(set) var routes: [Route] = []
 
-    /// Adds an operation; the message says why when its path conflicts with one added before.
+    /// Adds an operation. Returns an error message if its path conflicts with an earlier one.
     mutating func add(_ template: PathTemplate, text: String, method: String, index: Int) -> String? {
         var node = 0
         for segment in template.segments { node = child(of: node, for: segment) }
@@ -54,8 +54,8 @@ struct RouteTable: Sendable {
         return child
     }
 
-    /// The route of `path` and the texts at its parameters, percent-decoded. Literal text beats mixed segments, which
-    /// beat bare parameters, from left to right.
+    /// Returns the route of `path` and its percent-decoded parameter values. From left to right, a literal segment
+    /// takes precedence over a mixed one, and a mixed one over a plain parameter.
     func find(_ path: Substring) -> (route: Route, values: [String])? {
         guard path.utf8.first == UInt8(ascii: "/") else { return nil }
         let segments = path.utf8.dropFirst().split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
@@ -85,7 +85,7 @@ struct RouteTable: Sendable {
         return nil
     }
 
-    /// Reads the parameters of a mixed segment, each as short as it can be and not empty.
+    /// Extracts the parameters of a mixed segment. Each takes the shortest non-empty match.
     private static func read(
         _ text: Substring, _ pieces: ArraySlice<PathTemplate.Piece>, _ values: inout [String]
     ) -> Bool {

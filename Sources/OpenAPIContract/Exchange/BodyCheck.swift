@@ -4,26 +4,26 @@ import WireJSON
 struct BodyCheck {
     let content: [MediaType]
     let body: Exchange.Body
-    /// The header, if there is one.
+    /// The value of the Content-Type header, if there is one.
     let contentType: String?
     let location: Violation.Location
     /// Where a wrong content type is reported.
     let header: Violation.Location
     let direction: Direction
-    /// Of the response or request body in the document.
+    /// The location in the document of the response or the request body.
     let pointer: String
 
-    /// There is no body where one is described.
+    /// The violation for a body that is expected but missing.
     var missing: Violation { violation("content", expected: "a body", found: "none") }
 
-    /// Whether no bytes at all are a value of the content type: an empty text, but no JSON.
+    /// Whether an empty body is valid for the content type. It is valid as text, but not as JSON.
     var mayBeEmpty: Bool { contentType.map { !MediaTypeName($0).isJSON } ?? false }
 
     func unexpected(_ expected: String) -> Violation {
         violation("content", expected: expected, found: describedBody)
     }
 
-    /// The faults of a body that is there.
+    /// The violations of a body that is present.
     var violations: [Violation] {
         guard !content.isEmpty else { return [unexpected("no body")] }
         var offered: String { content.map(\.name.description).joined(separator: ", ") }

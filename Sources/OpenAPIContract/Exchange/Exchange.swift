@@ -3,7 +3,7 @@ public import WireJSON
 
 /// A request and its response, as they went over the wire.
 public struct Exchange: Sendable {
-    /// A body, parsed or not. No bytes are no body.
+    /// A body as parsed JSON or as raw bytes. An empty byte array means that there is no body.
     public enum Body: Sendable {
         case json(JSON)
         case bytes([UInt8])
@@ -14,9 +14,9 @@ public struct Exchange: Sendable {
     }
 
     public var method: String
-    /// Without query.
+    /// The request path, without the query.
     public var path: String
-    /// Percent-decoded, in order.
+    /// The query parameters in order, percent-decoded.
     public var query: [(String, String)]
     public var requestHeaders: [(String, String)]
     public var requestBody: Body

@@ -1,18 +1,17 @@
 import WireJSON
 
 extension OpenAPIDocument {
-    /// Every way in which the request of `exchange` breaks what the document says about `operation`: its parameters,
-    /// each read by its style and schema, and its body.
+    /// Validates the parameters and the body of the request against `operation`, and returns all violations.
     ///
-    /// Path parameters are read from `exchange.path`, written as `form` says. Parameters the document does not name
-    /// are no fault, and neither is a `readOnly` member in a body, which a server is free to ignore.
+    /// Path parameters are extracted from `exchange.path`, and `form` says whether that has the server's prefix.
+    /// Undocumented parameters are allowed. So are `readOnly` fields in the body, which a server may ignore.
     public func requestViolations(
         of exchange: Exchange, for operation: Operation, form: PathForm = .withServerPrefix
     ) -> [Violation] {
         requestViolations(of: exchange, for: operation, pathValues: pathParameters(of: exchange, operation, form))
     }
 
-    /// The same for a caller that has matched the route, and so has the values of the path parameters.
+    /// Validates a request whose route the caller has already matched. `pathValues` has its path parameters.
     package func requestViolations(
         of exchange: Exchange, for operation: Operation, pathValues: [String: String]
     ) -> [Violation] {

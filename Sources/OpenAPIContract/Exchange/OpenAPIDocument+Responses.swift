@@ -1,8 +1,8 @@
 import WireJSON
 
 extension OpenAPIDocument {
-    /// Every way in which the response of `exchange` breaks what the document says about `operation`: its status,
-    /// headers, content type, whether there is a body, and the body's schema.
+    /// Validates the status, headers, content type and body of the response against `operation`, and returns all
+    /// violations.
     public func violations(of exchange: Exchange, for operation: Operation) -> [Violation] {
         guard !operation.responses.isEmpty else { return [] }
         guard let response = operation.response(for: exchange.status) else {

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Reads one parameter out of text, by its style, and checks it.
+/// Deserialises one parameter according to its style, and validates it.
 struct ParameterReader {
     let parameter: Parameter
     let place: Violation.Location
@@ -34,7 +34,7 @@ struct ParameterReader {
         if parameter.style == .form, parameter.explodes, shape.types.contains(.array), !parameter.isJSON {
             return check(.array(values.map { shape.elementShape.value(of: $0) }), schema, orText: first)
         }
-        // A value that is no list and comes twice is read as most servers do: the first one counts.
+        // If a scalar parameter is repeated, use its first value, as most servers do.
         return violations(ofText: first)
     }
 
@@ -68,7 +68,7 @@ struct ParameterReader {
         schema.validate(value, location: place, direction: direction)
     }
 
-    /// Where a schema allows both a list and a single value, the text may be either.
+    /// Validates a parameter as an array. If the schema also allows a scalar, either reading may satisfy it.
     private func check(_ list: JSON, _ schema: Schema, orText text: String) -> [Violation] {
         let faults = check(list, schema)
         guard !faults.isEmpty, schema.isValid(SchemaShape(schema).value(of: bare(text))) else { return faults }
@@ -83,7 +83,7 @@ struct ParameterReader {
 
     // MARK: Styles
 
-    /// The text without what the style puts before it.
+    /// Removes the prefix that the parameter's style adds, such as the dot of the label style.
     private func bare(_ text: String) -> String {
         switch parameter.style {
         case .label where text.hasPrefix("."): String(text.dropFirst())
@@ -111,7 +111,7 @@ struct ParameterReader {
         }
     }
 
-    /// Members of an object written as `a=1,b=2` or `a,1,b,2`.
+    /// Returns the fields of an object that is serialised as `a=1,b=2` or `a,1,b,2`.
     private func pairs(of parts: [String]) -> [(String, String)] {
         if parameter.explodes {
             return parts.map { part in

@@ -1,16 +1,16 @@
 import HTTPSyntax
 
-/// Bytes written as `%41`, as URLs and forms do.
+/// Percent-encoding for URLs and forms.
 public enum PercentEncoding {
-    /// `text` with `%41` as `A`. An escape that is none (`%zz`) stays as it is, so that whoever reads the value refuses it;
-    /// bytes that are no UTF-8 read as U+FFFD.
+    /// Decodes escapes such as `%41`. An invalid escape (`%zz`) is left unchanged, so that later validation can reject
+    /// it. Invalid UTF-8 becomes U+FFFD.
     ///
-    /// - Parameter isForm: `+` is a space, as in a query and in the body of a form.
+    /// - Parameter isForm: Decodes `+` as a space, as in a query or a form body.
     public static func decoded(_ text: some StringProtocol, isForm: Bool = false) -> String {
         text.percentDecoded(isForm: isForm)
     }
 
-    /// A text as one segment of a path.
+    /// Percent-encodes a string for use as one path segment.
     public static func segment(_ text: String) -> String {
         text.utf8.reduce(into: "") { result, byte in
             let isPlain =

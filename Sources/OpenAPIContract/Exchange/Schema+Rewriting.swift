@@ -1,7 +1,7 @@
 package import WireJSON
 
 extension Schema {
-    /// Returns `value` with each string changed that this schema gives the format `date-time`.
+    /// Applies `change` to each string in `value` whose schema has the format `date-time`.
     package func changingDates(in value: JSON, _ change: (String) -> String) -> JSON {
         SchemaShape(self).rewriting(value) { part, shape in
             guard let text = part.stringValue, shape.isDateTime else { return part }
@@ -9,7 +9,8 @@ extension Schema {
         }
     }
 
-    /// Returns `value` with each object changed whose fields this schema names. Maps and free-form objects have none.
+    /// Applies `change` to each object in `value` whose schema declares properties. Maps and free-form objects are
+    /// skipped.
     package func changingObjects(in value: JSON, _ change: (inout JSONObject) -> Void) -> JSON {
         SchemaShape(self).rewriting(value) { part, shape in
             guard var object = part.objectValue, shape.hasNamedFields else { return part }

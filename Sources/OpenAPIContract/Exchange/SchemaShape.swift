@@ -1,9 +1,9 @@
 import WireJSON
 
-/// What can be told of a schema without a value: which kinds it may accept, what its elements and members are like.
-/// Needed to read text, where `12` may be a number or a string.
+/// The types that a schema may accept for a value and for its elements and fields. Parameters and forms need this for
+/// parsing, because `12` may be a number or a string there.
 struct SchemaShape {
-    /// The schemas that all apply; empty when nothing is known, so that anything may be.
+    /// The schemas that the value must satisfy. If there are none, any value is allowed.
     private let schemas: [Schema]
 
     init(_ schema: Schema) { schemas = [schema] }
@@ -16,10 +16,10 @@ struct SchemaShape {
         return schemas.reduce(into: TypeSet.all) { $0.formIntersection(Self.types(of: $1, depth: 0, &known)) }
     }
 
-    /// Schemas inside each other before giving up; what is deeper may be of any kind.
+    /// The limit on nested schemas. Anything deeper is assumed to accept every type.
     private static let maximumDepth = 64
 
-    /// `known` keeps what was found out, as schemas may share parts many times over.
+    /// `known` caches the results, because many schemas may share a subschema.
     private static func types(of schema: Schema, depth: Int, _ known: inout [Int: TypeSet]) -> TypeSet {
         if let types = known[schema.index] { return types }
         guard depth < maximumDepth else { return .all }
@@ -51,7 +51,7 @@ struct SchemaShape {
         SchemaShape(applying.compactMap { schema in schema.rules.array?.items.map { schema[$0] } })
     }
 
-    /// The shape of the member `name`; nil when no schema describes it.
+    /// Returns the shape of the field `name`, or nil if no schema describes it.
     func memberShape(_ name: String) -> SchemaShape? {
         let described = applying.compactMap { schema -> Schema? in
             guard let table = schema.rules.object?.properties, let index = table.index(of: name, hint: 0) else {
@@ -62,12 +62,12 @@ struct SchemaShape {
         return described.isEmpty ? nil : SchemaShape(described)
     }
 
-    /// The shape of the members that no schema names.
+    /// The shape of `additionalProperties`.
     var mapValueShape: SchemaShape {
         SchemaShape(applying.compactMap { schema in schema.rules.object?.additionalProperties.map { schema[$0] } })
     }
 
-    /// The schemas and all that they apply to the same value, alternatives included.
+    /// These schemas, and the subschemas that they apply to the same value through keywords such as `$ref` and `anyOf`.
     var applying: [Schema] {
         var result: [Schema] = []
         var pending = schemas
@@ -86,7 +86,7 @@ struct SchemaShape {
         return result
     }
 
-    /// The value `text` stands for: of the kinds that are possible the first one that is also valid.
+    /// Converts a string to a JSON value. If it can be read as several types, the first valid reading wins.
     func value(of text: String) -> JSON {
         let readings = readings(of: text)
         return readings.first { value in schemas.allSatisfy { $0.isValid(value) } } ?? readings.first ?? .string(text)

@@ -1,4 +1,4 @@
-/// The UTF-8 of a text or of a part of it.
+/// The UTF-8 bytes of a string or substring.
 typealias Bytes = Slice<UnsafeBufferPointer<UInt8>>
 
 extension UInt8 {
@@ -8,7 +8,7 @@ extension UInt8 {
 }
 
 extension Collection where Element == UInt8 {
-    /// The value of up to 18 digits; nil for anything else.
+    /// The bytes as a decimal number, or nil unless they are 1 to 18 digits.
     var decimalValue: Int? {
         guard !isEmpty, count <= 18 else { return nil }
         var value = 0
@@ -21,14 +21,14 @@ extension Collection where Element == UInt8 {
 }
 
 extension Slice where Base == UnsafeBufferPointer<UInt8> {
-    /// Takes `byte` off the front if it is there.
+    /// Consumes the first byte if it equals `byte`.
     mutating func take(_ byte: UInt8) -> Bool {
         guard first == byte else { return false }
         removeFirst()
         return true
     }
 
-    /// Takes the digits off the front.
+    /// Consumes and returns the leading digits.
     mutating func takeDigits() -> Bytes {
         let end = firstIndex { !$0.isDigit } ?? endIndex
         let digits = self[startIndex..<end]
@@ -36,7 +36,7 @@ extension Slice where Base == UnsafeBufferPointer<UInt8> {
         return digits
     }
 
-    /// Takes exactly `count` digits off the front and reads them.
+    /// Consumes exactly `count` digits, and returns their value.
     mutating func takeNumber(digits count: Int) -> Int? {
         guard self.count >= count, let value = prefix(count).decimalValue else { return nil }
         removeFirst(count)

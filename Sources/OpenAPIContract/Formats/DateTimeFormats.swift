@@ -1,4 +1,4 @@
-/// RFC 3339, section 5.6.
+/// Validates dates and times according to RFC 3339, section 5.6.
 enum DateTimeFormats {
     static func isDateTime(_ bytes: Bytes) -> Bool {
         var rest = bytes
@@ -27,7 +27,7 @@ enum DateTimeFormats {
         }
     }
 
-    /// A time with its offset; second 60 only where a leap second can be, at 23:59 UTC.
+    /// Validates a time with an offset. A leap second (`:60`) is allowed only at 23:59 UTC.
     static func isTime(_ bytes: Bytes) -> Bool {
         var rest = bytes
         guard let hour = rest.takeNumber(digits: 2), rest.take(UInt8(ascii: ":")),

@@ -1,4 +1,5 @@
-/// ISO 8601 durations as RFC 3339, appendix A has them: whole numbers, units in order and without gaps, weeks alone.
+/// Validates ISO 8601 durations according to RFC 3339, appendix A. Numbers must be whole, units must be consecutive and
+/// in order, and weeks cannot be combined with other units.
 enum DurationFormat {
     static func accepts(_ bytes: Bytes) -> Bool {
         var rest = bytes
@@ -14,7 +15,8 @@ enum DurationFormat {
         return rest.take(UInt8(ascii: "W")) && rest.isEmpty
     }
 
-    /// The places in `units` of the units read; nil when they are out of order. Stops before what is no such unit.
+    /// Consumes components for as long as their unit is in `units`. Returns the indices of those units, or nil if they
+    /// are out of order.
     private static func takeUnits(_ units: [UInt8], _ rest: inout Bytes) -> [Int]? {
         var places: [Int] = []
         while !rest.isEmpty {

@@ -1,6 +1,6 @@
-/// Mailboxes as RFC 5321, section 4.1.2 has them.
+/// Validates email addresses according to RFC 5321, section 4.1.2.
 enum EmailFormat {
-    /// `isInternational` also allows what is not ASCII, as RFC 6531 does.
+    /// `isInternational` also allows non-ASCII characters, as RFC 6531 does.
     static func accepts(_ bytes: Bytes, isInternational: Bool) -> Bool {
         guard let at = bytes.lastIndex(of: UInt8(ascii: "@")), bytes.count <= 320 else { return false }
         let local = bytes[bytes.startIndex..<at]

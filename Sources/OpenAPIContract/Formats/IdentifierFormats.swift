@@ -1,6 +1,6 @@
-/// JSON pointers and base64.
+/// Validates JSON pointers and base64.
 enum IdentifierFormats {
-    /// RFC 6901.
+    /// Validates a JSON pointer according to RFC 6901.
     static func isJSONPointer(_ bytes: Bytes) -> Bool {
         guard bytes.isEmpty || bytes.first == UInt8(ascii: "/") else { return false }
         var rest = bytes
@@ -11,7 +11,7 @@ enum IdentifierFormats {
         return true
     }
 
-    /// A number of levels up, then `#` or a pointer.
+    /// A relative JSON pointer is the number of levels to go up, followed by `#` or a JSON pointer.
     static func isRelativeJSONPointer(_ bytes: Bytes) -> Bool {
         var rest = bytes
         let digits = rest.takeDigits()

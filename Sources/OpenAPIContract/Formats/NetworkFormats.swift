@@ -1,6 +1,6 @@
-/// Host names and addresses.
+/// Validates host names and IP addresses.
 enum NetworkFormats {
-    /// RFC 1123: labels of letters, digits and inner hyphens, 63 long at most, 253 together.
+    /// By RFC 1123, a label has up to 63 letters, digits and inner hyphens, and a host name up to 253 characters.
     static func isHostname(_ bytes: Bytes) -> Bool {
         guard !bytes.isEmpty, bytes.count <= 253 else { return false }
         return bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy(isLabel)
@@ -14,7 +14,7 @@ enum NetworkFormats {
         return !hasReservedHyphens(label) || PunycodeLabel.isValid(label)
     }
 
-    /// RFC 5891: hyphens in third and fourth place are kept for encoded labels.
+    /// RFC 5891 reserves hyphens in the third and fourth positions for encoded labels, such as `xn--…`.
     private static func hasReservedHyphens(_ label: Bytes) -> Bool {
         label.count >= 4 && label.dropFirst(2).prefix(2).allSatisfy { $0 == UInt8(ascii: "-") }
     }
@@ -28,7 +28,7 @@ enum NetworkFormats {
             }
     }
 
-    /// RFC 4291, section 2.2; no zone.
+    /// Validates an IPv6 address according to RFC 4291, section 2.2. A zone ID is not allowed.
     static func isIPv6(_ bytes: Bytes) -> Bool {
         var groups = bytes.split(separator: UInt8(ascii: ":"), omittingEmptySubsequences: false)
         guard groups.count >= 3 else { return false }

@@ -1,13 +1,13 @@
 /// Labels of internationalised names, `xn--…` (RFC 3492, RFC 5890).
 enum PunycodeLabel {
-    /// Whether `label`, which has hyphens in third and fourth place, is an encoded label that can be decoded.
+    /// Whether `label` is valid Punycode. The caller has checked that its third and fourth characters are hyphens.
     static func isValid(_ label: Bytes) -> Bool {
         let prefix = label.prefix(2).map { $0 | 0x20 }
         guard prefix == Array("xn".utf8), let scalars = decoded(label.dropFirst(4)) else { return false }
         return isPermitted(scalars)
     }
 
-    /// RFC 3492, section 6.2.
+    /// Decodes Punycode according to RFC 3492, section 6.2.
     private static func decoded(_ bytes: Bytes) -> [Unicode.Scalar]? {
         var output: [UInt32] = []
         var input = bytes
@@ -59,8 +59,8 @@ enum PunycodeLabel {
         return step + 36 * delta / (delta + 38)
     }
 
-    /// RFC 5891 and 5892: no leading mark, no hyphens in third and fourth place, letters, marks and digits only, and
-    /// the scalars that need company only in it.
+    /// Applies RFC 5891 and 5892. A label may have only letters, marks and digits, and characters that satisfy their
+    /// contextual rule. It cannot start with a mark, or have hyphens in the third and fourth positions.
     private static func isPermitted(_ scalars: [Unicode.Scalar]) -> Bool {
         guard let first = scalars.first, let last = scalars.last, first != "-", last != "-" else { return false }
         switch first.properties.generalCategory {

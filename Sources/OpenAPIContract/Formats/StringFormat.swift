@@ -20,13 +20,13 @@ enum StringFormat: String, CaseIterable, Sendable {
     case relativeJSONPointer = "relative-json-pointer"
     case byte
 
-    /// Formats that say how a string is meant and exclude none.
+    /// Formats that are only annotations, and accept every string.
     static let unchecked: Set<String> = ["binary", "password"]
 
     func accepts(_ text: String) -> Bool {
         switch self {
         case .regex:
-            // An expression beyond this engine may be correct all the same.
+            // A pattern may be valid even though this engine does not support it.
             do { _ = try Pattern(text) } catch { return error.isUnsupported }
             return true
         case .uriTemplate: return URITemplateFormat.accepts(text)
@@ -59,7 +59,7 @@ enum StringFormat: String, CaseIterable, Sendable {
         }
     }
 
-    /// The format for people, with an example where the name does not explain itself.
+    /// Describes the format in messages, with an example if its name is not self-explanatory.
     var expectation: String {
         switch self {
         case .dateTime: "an RFC 3339 date-time (2026-01-31T08:00:00Z)"

@@ -21,7 +21,7 @@ struct URIFormats {
         return isScheme ? colon : nil
     }
 
-    /// What follows the scheme: authority, path, query, fragment.
+    /// Validates the part after the scheme: the authority, path, query and fragment.
     private func isHierarchy(_ bytes: Bytes, isRelative: Bool) -> Bool {
         var rest = bytes
         if let hash = rest.firstIndex(of: UInt8(ascii: "#")) {

@@ -1,4 +1,4 @@
-/// RFC 6570.
+/// Validates URI templates according to RFC 6570.
 enum URITemplateFormat {
     static func accepts(_ text: String) -> Bool {
         var rest = Substring(text)

@@ -1,13 +1,13 @@
-/// A regular expression of ECMA-262, compiled for the one question JSON Schema asks: does it match anywhere in a text?
+/// A compiled ECMA-262 regular expression. It only tests for a match anywhere in a string, as JSON Schema requires.
 ///
-/// No backtracking: the work is proportional to the text times the expression, so no text can make a pattern hang.
-/// The price is that back-references (`\1`) are not supported; they are refused by name. Matching is by Unicode
-/// scalars, as with ECMA-262's `u` flag.
+/// Matching does not backtrack, so its cost is proportional to the input's length times the pattern's, and no input can
+/// make it hang. Back-references (`\1`) are therefore rejected as unsupported. It matches Unicode scalars, as with
+/// ECMA-262's `u` flag.
 struct Pattern: Sendable {
     let text: String
     private let program: PatternProgram
 
-    /// Compiles `text`, or says why it cannot.
+    /// Compiles a pattern. Throws if it is invalid or unsupported.
     init(_ text: String) throws(PatternError) {
         self.text = text
         var parser = PatternParser(text)
@@ -15,14 +15,15 @@ struct Pattern: Sendable {
         program = try PatternProgram(tree)
     }
 
-    /// Whether some part of `subject` matches; nil when finding out took too long, which needs nested look-arounds.
+    /// Whether any part of `subject` matches. Returns nil if the step limit is exceeded, as nested lookarounds can
+    /// cause.
     func matches(_ subject: String) -> Bool? {
         var subject = subject
         return subject.withUTF8 { bytes in PatternMatcher.matches(program, anywhereIn: bytes) }
     }
 }
 
-/// Why a text is not a usable regular expression.
+/// Why a regular expression cannot be compiled.
 struct PatternError: Error, Hashable, CustomStringConvertible {
     enum Reason: Hashable {
         case wrong(String)
@@ -30,10 +31,10 @@ struct PatternError: Error, Hashable, CustomStringConvertible {
     }
 
     let reason: Reason
-    /// In Unicode scalars from the start.
+    /// The position of the error in the pattern, counted in Unicode scalars.
     let offset: Int
 
-    /// Whether the text is a correct expression that merely uses what is not supported.
+    /// Whether the pattern is valid, but uses an unsupported feature.
     var isUnsupported: Bool { if case .unsupported = reason { true } else { false } }
 
     var description: String {

@@ -1,14 +1,14 @@
-/// Runs a program over a text: all alternatives advance together, scalar by scalar.
+/// Runs a compiled pattern as an NFA simulation, in which all alternatives advance together, one scalar at a time.
 struct PatternMatcher {
     private let instructions: UnsafeBufferPointer<PatternProgram.Instruction>
     private let sets: UnsafeBufferPointer<ScalarSet>
     private let isAnchored: Bool
     private let subject: UnsafeBufferPointer<UInt8>
-    /// Instructions that may still be looked at.
+    /// The number of instructions that may still be executed before the match is abandoned.
     private var stepsLeft: Int
 
-    /// nil when the steps ran out. The arrays of the program are lent for the whole match: to look an instruction up
-    /// must cost no more than its bytes.
+    /// Returns nil if the step limit is exceeded. The program's arrays are borrowed as unsafe buffers for the whole
+    /// match, so that fetching an instruction has no overhead.
     static func matches(_ program: PatternProgram, anywhereIn subject: UnsafeBufferPointer<UInt8>) -> Bool? {
         program.instructions.withUnsafeBufferPointer { instructions in
             program.sets.withUnsafeBufferPointer { sets in
@@ -35,13 +35,14 @@ struct PatternMatcher {
         return stepsLeft > 0 ? isMatch : nil
     }
 
-    /// The instructions alive at one place of the text: a sparse set, emptied in no time.
+    /// The instructions that are active at one position of the input. It is a sparse set, which clears in constant
+    /// time.
     private struct Threads {
         private let dense: UnsafeMutablePointer<Int32>
         private let sparse: UnsafeMutablePointer<Int32>
         private(set) var count = 0
 
-        /// `memory` has room for twice the program.
+        /// `memory` must have room for `2 * size` elements.
         init(memory: UnsafeMutablePointer<Int32>, size: Int) {
             dense = memory
             sparse = memory + size
@@ -63,7 +64,8 @@ struct PatternMatcher {
         mutating func removeAll() { count = 0 }
     }
 
-    /// Whether the instructions from `start` on match at `offset`, or, searching, anywhere after it.
+    /// Whether the program, run from the instruction `start`, matches at `offset`. With `isSearching`, a match may also
+    /// begin later.
     private mutating func run(from start: Int, at offset: Int, isBackward: Bool, isSearching: Bool) -> Bool {
         var start = start
         var offset = offset
@@ -71,7 +73,7 @@ struct PatternMatcher {
         return runThreads(from: start, at: offset, isBackward: isBackward, isSearching: isSearching)
     }
 
-    /// Follows instructions that leave no choice, which are most of most patterns; nil at the first that leaves one.
+    /// A fast path for instructions that do not branch, which make up most patterns. Returns nil at the first branch.
     private mutating func goStraight(from place: inout Int, at offset: inout Int, _ isBackward: Bool) -> Bool? {
         while stepsLeft > 0 {
             stepsLeft -= 1
@@ -126,7 +128,8 @@ struct PatternMatcher {
         }
     }
 
-    /// Adds `start` and all that is reached from it without taking a scalar; true when that is the end.
+    /// Adds `start` to `threads`, with every instruction that is reachable from it without consuming input. Returns
+    /// true if that completes a match.
     private mutating func follow(
         _ start: Int, at offset: Int, _ isBackward: Bool, into threads: inout Threads,
         stack: UnsafeMutablePointer<Int32>
@@ -169,13 +172,14 @@ struct PatternMatcher {
         isWordByte(at: offset - 1) != isWordByte(at: offset)
     }
 
-    /// Word scalars are ASCII, so the byte tells.
+    /// Word characters are all ASCII, so it is enough to test one byte.
     private func isWordByte(at offset: Int) -> Bool {
         guard subject.indices.contains(offset) else { return false }
         return ScalarSet.wordScalars.contains(UInt32(subject[offset])) && subject[offset] < 0x80
     }
 
-    /// The scalar after (or before) `offset` and the offset beyond it; nil at the end. The text is valid UTF-8.
+    /// Decodes the scalar after `offset`, or before it if `isBackward`, and returns it with the new offset. Returns nil
+    /// at the end of the input, which must be valid UTF-8.
     private func scalar(at offset: Int, isBackward: Bool) -> (UInt32, Int)? {
         guard isBackward else {
             guard offset < subject.count else { return nil }

@@ -1,4 +1,4 @@
-/// The tree of a regular expression.
+/// The syntax tree of a regular expression.
 indirect enum PatternNode: Sendable {
     case empty
     case scalars(ScalarSet)

@@ -1,6 +1,6 @@
-/// What follows a backslash.
+/// Parses escape sequences.
 extension PatternParser {
-    /// What a backslash stands for outside `[ ]`; `position` is after it.
+    /// Parses an escape outside a character class. `position` must be just after the backslash.
     mutating func escape() throws(PatternError) -> PatternNode {
         guard let next = peek else { throw wrong("a \\ at the end") }
         switch next {
@@ -13,7 +13,7 @@ extension PatternParser {
         }
     }
 
-    /// An escape that stands for scalars; `position` is after the backslash.
+    /// Parses an escape for a character or a set of characters. `position` must be just after the backslash.
     mutating func classEscape() throws(PatternError) -> ScalarSet {
         guard let next = peek else { throw wrong("a \\ at the end") }
         position += 1

@@ -1,4 +1,4 @@
-/// Reads an ECMA-262 regular expression, with the leniency browsers have (`{` and `]` may stand for themselves).
+/// Parses an ECMA-262 regular expression. As in browsers, an unescaped `{` or `]` may be a literal.
 struct PatternParser {
     let scalars: [Unicode.Scalar]
     var position = 0
@@ -6,7 +6,7 @@ struct PatternParser {
 
     /// Groups nested deeper than this are refused.
     private static let maximumDepth = 100
-    /// Repetitions above this are refused; the automaton grows with them.
+    /// Larger repetition counts are rejected, because the compiled program grows with the count.
     private static let maximumRepetition = 5_000
 
     init(_ text: String) { scalars = Array(text.unicodeScalars) }
@@ -37,7 +37,7 @@ struct PatternParser {
             throw wrong("a quantifier after an assertion")
         case .empty, .scalars, .sequence, .choice, .repeated, .look: break
         }
-        // Whether a quantifier is lazy changes what is matched, never whether.
+        // A lazy quantifier changes the extent of a match, but not whether there is one, so ignore the `?`.
         _ = take("?")
         return .repeated(atom, minimum: minimum, maximum: maximum)
     }
@@ -143,7 +143,7 @@ struct PatternParser {
         return .plain
     }
 
-    /// `[…]`; `position` is after the opening bracket.
+    /// Parses a character class. `position` must be just after the opening bracket.
     private mutating func characterClass() throws(PatternError) -> ScalarSet {
         let isInverted = take("^")
         var set = ScalarSet()
@@ -156,7 +156,7 @@ struct PatternParser {
             position += 1
             let high = try classMember(scalars[position])
             guard let first = low.onlyScalar, let last = high.onlyScalar else {
-                // `[\w-.]`: the hyphen stands for itself.
+                // In a class such as `[\w-.]`, the hyphen is a literal.
                 set.formUnion(low)
                 set.formUnion(high)
                 set.insert(0x2D...0x2D)

@@ -1,17 +1,17 @@
-/// A regular expression as instructions for a machine that follows all alternatives at once.
+/// A regular expression that is compiled to NFA instructions for `PatternMatcher`.
 struct PatternProgram: Sendable {
     enum Instruction: Sendable {
-        /// Takes this scalar.
+        /// Consumes this scalar.
         case scalar(UInt32)
-        /// Takes a scalar of `sets[index]`.
+        /// Consumes any scalar in `sets[index]`.
         case set(Int)
-        /// Goes on at both places.
+        /// Continues at both instructions.
         case split(Int, Int)
         case jump(Int)
         case start
         case end
         case wordBoundary(isNegated: Bool)
-        /// Goes on after `next` if the instructions from here on match (or do not) at this place.
+        /// A lookaround, whose body follows this instruction. If the assertion holds, matching continues at `next`.
         case look(isBehind: Bool, isNegated: Bool, next: Int)
         case match
     }
@@ -23,7 +23,7 @@ struct PatternProgram: Sendable {
 
     private var emittedCount = 0
 
-    /// Programs above this are refused: `(a{1000}){1000}` is short to write, and so is `((){1000}){1000}`.
+    /// The limit on a program's size. A short pattern such as `(a{1000}){1000}` or `((){1000}){1000}` can exceed it.
     private static let maximumSize = 20_000
 
     init(_ tree: PatternNode) throws(PatternError) {
@@ -41,7 +41,7 @@ struct PatternProgram: Sendable {
         }
     }
 
-    /// Adds the instructions of `tree`; `isBackward` when they run against the text, inside a look-behind.
+    /// Appends the instructions for `tree`. `isBackward` is true inside a lookbehind, which matches from right to left.
     private mutating func emit(_ tree: PatternNode, isBackward: Bool) throws(PatternError) {
         emittedCount += 1
         guard emittedCount < Self.maximumSize else {

@@ -1,4 +1,4 @@
-/// A set of Unicode scalars: ranges, and classes that only Unicode's tables know.
+/// A set of Unicode scalars, defined by ranges and general categories.
 struct ScalarSet: Sendable {
     /// Unicode general categories, negated or not.
     struct CategoryTest: Sendable {
@@ -13,7 +13,7 @@ struct ScalarSet: Sendable {
     private(set) var ranges: [ClosedRange<UInt32>] = []
     private var tests: [CategoryTest] = []
     private var isInverted = false
-    /// Membership of U+0000 to U+007F, kept so that plain text never looks at the ranges.
+    /// A bitmap of the members from U+0000 to U+007F, so that ASCII input needs no search of the ranges.
     private var lowBits: UInt64 = 0
     private var highBits: UInt64 = 0
 
@@ -86,7 +86,8 @@ struct ScalarSet: Sendable {
             }
             return
         }
-        // Without a look at each scalar: every character of every pattern makes a set while the program starts.
+        // Set the bits a range at a time. This must be fast, because it runs at start-up for every character of every
+        // pattern.
         for range in ranges {
             lowBits |= Self.bits(of: range, from: 0)
             highBits |= Self.bits(of: range, from: 64)
@@ -94,7 +95,7 @@ struct ScalarSet: Sendable {
         if isInverted { (lowBits, highBits) = (~lowBits, ~highBits) }
     }
 
-    /// Which of the 64 scalars from `start` on are in a range, one bit each.
+    /// Returns a bit mask of those scalars in `start..<start + 64` that `range` contains.
     private static func bits(of range: ClosedRange<UInt32>, from start: UInt32) -> UInt64 {
         let first = max(range.lowerBound, start)
         let last = min(range.upperBound, start + 63)

@@ -2,16 +2,16 @@ import WireJSON
 
 /// A decimal number held exactly, for the comparisons and divisions that doubles get wrong (`0.3` by `0.1`).
 struct DecimalNumber: Hashable, Sendable {
-    /// The value is `digits × 10^exponent`; no digit at all is zero.
+    /// The magnitude is `digits × 10^exponent`. Zero has no digits.
     let isNegative: Bool
     /// Most significant first, each 0 to 9, neither leading nor trailing zeros.
     let digits: [UInt8]
     let exponent: Int
 
-    /// Exponents are cut to this size; no number in a document or body needs more.
+    /// Exponents are clamped to this limit, which no realistic number reaches.
     private static let exponentLimit = 1_000_000_000
 
-    /// Reads a number as JSON writes it; nil for any other text.
+    /// Parses a JSON number. Returns nil if the syntax is invalid.
     init?(_ text: String) {
         var isNegative = false
         var digits: [UInt8] = []
@@ -85,7 +85,7 @@ struct DecimalNumber: Hashable, Sendable {
     func isMultiple(of divisor: DecimalNumber) -> Bool? {
         guard divisor.digits.count <= 19, !divisor.isZero else { return nil }
         if isZero { return true }
-        // No trailing zeros are kept, so a divisor of a higher power of ten cannot divide.
+        // `digits` has no trailing zeros, so the number cannot be a multiple of a divisor with a larger exponent.
         guard exponent >= divisor.exponent else { return false }
         var modulus: UInt128 = 0
         for digit in divisor.digits { modulus = modulus * 10 + UInt128(digit) }
@@ -120,7 +120,7 @@ extension DecimalNumber: Comparable {
         let size = digits.count + exponent
         let otherSize = other.digits.count + other.exponent
         if size != otherSize { return size < otherSize }
-        // Equal lengths before the point; a missing trailing digit is a zero, which lexicographic order knows.
+        // Both numbers have the same order of magnitude, so their digits can be compared lexicographically.
         return digits.lexicographicallyPrecedes(other.digits)
     }
 }

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Equality and order of JSON values as JSON Schema has them: `1` equals `1.0`, strings are compared scalar by scalar.
+/// Compares JSON values by the rules of JSON Schema: `1` equals `1.0`, and strings are compared scalar by scalar.
 extension JSON {
     /// Whether both are the same value in the sense of `enum`, `const` and `uniqueItems`.
     func isSame(as other: JSON) -> Bool {
@@ -22,7 +22,8 @@ extension JSON {
         }
     }
 
-    /// -1, 0 or 1 as this number is below, equal to or above `other`; nil when one of the two is no number.
+    /// Returns -1, 0 or 1 if this number is less than, equal to or greater than `other`, or nil if either is not a
+    /// number.
     func compared(toNumber other: JSON) -> Int? {
         switch (self, other) {
         case (.int(let left), .int(let right)): return left < right ? -1 : (left == right ? 0 : 1)
@@ -37,7 +38,7 @@ extension JSON {
         }
     }
 
-    /// Feeds `hasher` so that values that are the same feed the same.
+    /// Hashes the value consistently with `isSame(as:)`.
     func hashAsSame(into hasher: inout Hasher) {
         switch self {
         case .null: hasher.combine(0)
@@ -74,7 +75,7 @@ extension JSON {
 }
 
 extension String {
-    /// Swift calls a composed and a decomposed letter equal; JSON does not.
+    /// Swift treats composed and decomposed forms of a letter as equal, but JSON Schema does not.
     func hasSameScalars(as other: String) -> Bool {
         self == other && (utf8.count == other.utf8.count && utf8.elementsEqual(other.utf8))
     }

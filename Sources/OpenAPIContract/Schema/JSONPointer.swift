@@ -1,8 +1,8 @@
 package import WireJSON
 
-/// RFC 6901 pointers as text.
+/// Builds, parses and resolves JSON pointers (RFC 6901).
 package enum JSONPointer {
-    /// `pointer` with one more step.
+    /// Escapes `token` and appends it to `pointer`.
     static func appending(_ token: String, to pointer: String) -> String {
         pointer + "/" + escaped(token)
     }
@@ -20,7 +20,7 @@ package enum JSONPointer {
         return result
     }
 
-    /// The steps of `pointer`; nil when it is neither empty nor starts with a slash, or has a wrong escape.
+    /// Splits a pointer into its unescaped tokens. Returns nil if it lacks the leading slash or has an invalid escape.
     static func tokens(of pointer: String) -> [String]? {
         if pointer.isEmpty { return [] }
         guard pointer.utf8.first == UInt8(ascii: "/") else { return nil }
@@ -50,7 +50,7 @@ package enum JSONPointer {
         return String(result)
     }
 
-    /// The value `pointer` leads to inside `root`; nil when there is none.
+    /// Returns the value at `pointer` in `root`, or nil if there is none.
     package static func value(at pointer: String, in root: JSON) -> JSON? {
         guard let tokens = tokens(of: pointer) else { return nil }
         var value = root

@@ -1,7 +1,7 @@
 import WireJSON
 
-/// The scalars that a schema accepts at a glance. Most fields of a response are among them, and the evaluator decides on
-/// all other values.
+/// A fast path that accepts scalar values by simple tests, such as their type and range. It covers most fields of a
+/// response. All other values go through the full evaluator.
 struct PlainValues: Sendable {
     private var types: TypeSet = []
     private var (least, most) = (Int64.min, Int64.max)

@@ -1,4 +1,4 @@
-/// The members of `properties`, found by name, quickly when a value keeps the order of its schema.
+/// A schema's `properties`, indexed by name. Lookups are fastest if an object's fields are in the schema's order.
 struct PropertyTable: Sendable {
     struct Property: Sendable {
         let name: String
@@ -25,7 +25,7 @@ struct PropertyTable: Sendable {
         return true
     }
 
-    /// The position of `name`, looked for at `hint` first.
+    /// Returns the index of `name`. It tries the index `hint` before the hash table.
     func index(of name: String, hint: Int) -> Int? {
         if hint < properties.count, properties[hint].name == name { return hint }
         return indexByName[name]

@@ -6,7 +6,7 @@ package final class ReferencedFiles {
     private let identify: (String) throws -> String
     private let read: (String) throws -> JSON
     private var uriByIdentity: [String: String] = [:]
-    /// What has been read, by the URI that first led to it.
+    /// The parsed files, each under the first URI that referred to it.
     private(set) var contents: [String: JSON] = [:]
     /// Why a file could not be read, by URI.
     private(set) var failures: [String: String] = [:]
@@ -22,7 +22,7 @@ package final class ReferencedFiles {
     func file(at uri: String) -> (uri: String, json: JSON)? {
         let reference = URIReference(uri)
         guard reference.scheme == nil, reference.authority == nil, failures[uri] == nil else { return nil }
-        // Doubled slashes would add up along a chain of files.
+        // Collapse repeated slashes, which would otherwise accumulate along a chain of references.
         let path =
             (reference.path.hasPrefix("/") ? "/" : "") + reference.path.split(separator: "/").joined(separator: "/")
         do {

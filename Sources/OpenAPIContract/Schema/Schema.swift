@@ -4,7 +4,8 @@ public import WireJSON
 public struct Schema: Sendable {
     let table: SchemaTable
     let index: Int
-    /// What in a schema compiled by itself is not understood; empty for schemas of a document, which has its own list.
+    /// The parts of a standalone schema that the validator skips. For a schema in an OpenAPI document this is empty,
+    /// and the document lists them.
     public let findings: [DocumentFinding]
 
     init(table: SchemaTable, index: Int) {
@@ -13,11 +14,11 @@ public struct Schema: Sendable {
         findings = []
     }
 
-    /// Compiles a schema that stands by itself.
+    /// Compiles a standalone schema.
     ///
-    /// `uri` is where the text is from, for references relative to it; `resources` are further texts by URI, which it
-    /// may refer to. Unless `assertsFormats`, `format` only describes. Throws when the text is no schema, or refers to
-    /// what is not there.
+    /// `uri` is the base for relative references, and `resources` has the external documents that it refers to, by URI.
+    /// `format` is validated only if `assertsFormats` is true. Throws if `json` is not a schema or has a dangling
+    /// reference.
     public init(
         _ json: JSON, dialect: Dialect = .jsonSchema202012, uri: String = "", resources: [String: JSON] = [:],
         assertsFormats: Bool = true
@@ -33,16 +34,16 @@ public struct Schema: Sendable {
 
     var nodes: [SchemaNode] { table.nodes(from: index) }
 
-    /// Where in the document the schema stands: `#/components/schemas/Job`.
+    /// The schema's location in the document, such as `#/components/schemas/Job`.
     public var pointer: String { nodes[index].pointer }
 
-    /// Whether `value` meets the schema.
+    /// Whether `value` is valid against the schema.
     public func isValid(_ value: JSON) -> Bool {
         var evaluator = SchemaEvaluator(nodes: nodes, direction: .none)
         return evaluator.verdict(on: value, index) == .valid
     }
 
-    /// Every way in which `value` does not meet the schema; empty, and quickly so, when it does.
+    /// Returns all violations of the schema by `value`. A valid value takes a fast path.
     public func validate(_ value: JSON) -> [Violation] {
         validate(value, location: .value, direction: .none)
     }
@@ -61,7 +62,7 @@ public struct Schema: Sendable {
     }
 }
 
-/// Which way a value goes; `readOnly` and `writeOnly` depend on it.
+/// Whether a value is in a request or a response, which matters for `readOnly` and `writeOnly`.
 enum Direction: Sendable {
     case request
     case response

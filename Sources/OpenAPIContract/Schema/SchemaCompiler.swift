@@ -1,25 +1,25 @@
 import WireJSON
 
-/// Turns schemas into a table of nodes.
+/// Compiles schemas into a table of nodes.
 ///
-/// A schema asked for gets its index at once and is compiled later, so that recursion and references
-/// forward are no special case. Everything that is not understood becomes a finding, everything broken a problem.
+/// A schema gets its index when it is first requested, and is compiled later, so recursive and forward references need
+/// no special handling. Unsupported parts are collected in `findings`, and errors in `problems`.
 final class SchemaCompiler {
     let dialect: Dialect
-    /// Whether `format` makes values wrong, or only describes them.
+    /// Whether `format` is validated. Otherwise it is only an annotation.
     let assertsFormats: Bool
     private(set) var resources: SchemaResources
     private let files: ReferencedFiles?
     private(set) var findings: [DocumentFinding] = []
     private(set) var problems: [DocumentError.Problem] = []
     private var indexByLocation: [SchemaLocation: Int] = [:]
-    /// Where references lead that do not depend on where they stand.
+    /// Caches the targets of references that resolve in the same way from every location.
     private var indexByReference: [String: Int] = [:]
-    /// What is to be compiled, by index; nil is the schema that accepts nothing.
+    /// The source of each schema, by index. A nil entry is the schema that rejects every value.
     private var sources: [(location: SchemaLocation, json: JSON)?] = []
-    /// By index; `uncompiled` where nobody has needed it yet.
+    /// The nodes by index. A schema that has not been needed yet has the placeholder `uncompiled`.
     private var nodes: [SchemaNode] = []
-    /// What has been reached while compiling, in that order.
+    /// The indices of the schemas that compilation has reached, in order of discovery.
     private var reached: [Int] = []
     private var neverIndex: Int?
     private var isCompiling = false
@@ -38,7 +38,7 @@ final class SchemaCompiler {
         for (uri, json) in others.sorted(by: { $0.key < $1.key }) { resources.addDocument(json, uri: uri) }
     }
 
-    /// The index of the schema `json`, which stands at `location`.
+    /// Registers the schema `json` at `location` if it is new, and returns its index.
     func schema(at location: SchemaLocation, _ json: JSON) -> Int {
         if let index = indexByLocation[location] { return reach(index) }
         indexByLocation[location] = sources.count
@@ -46,7 +46,7 @@ final class SchemaCompiler {
         return add((location, json))
     }
 
-    /// The schema that no value meets, for dialects that cannot write it as `false`.
+    /// Returns the index of a schema that rejects every value, for dialects that lack the schema `false`.
     func neverSchema() -> Int {
         let index = neverIndex ?? add(nil)
         neverIndex = index
@@ -64,7 +64,7 @@ final class SchemaCompiler {
         return index
     }
 
-    /// Compiles all that was asked for and all that is reached from there: findings and problems are complete after it.
+    /// Compiles every registered schema and all that they refer to. After this, `findings` and `problems` are complete.
     func finish() {
         compile(from: Array(sources.indices))
         for pointer in SchemaCycles(nodes: nodes).pointers {
@@ -72,7 +72,7 @@ final class SchemaCompiler {
         }
     }
 
-    /// The nodes, of which that at `index` and all that it leads to are compiled.
+    /// Compiles the schema at `index` and all that it refers to, if necessary, and returns the whole table.
     func nodes(from index: Int) -> [SchemaNode] {
         if nodes[index] === Self.uncompiled { compile(from: [index]) }
         return nodes
@@ -113,7 +113,8 @@ final class SchemaCompiler {
         return SchemaNode(rules: draft.rules, pointer: resources.display(location), resource: resource)
     }
 
-    /// The index of what `reference` at `location` leads to; nil when it leads nowhere, which is then reported.
+    /// Returns the index of the reference's target. Reports a reference that cannot be resolved, and returns nil for
+    /// it.
     func schema(referredToBy reference: String, at location: SchemaLocation, keyword: String) -> Int? {
         let isIndependent = location.document == 0 && !resources.hasIdentifiers
         if isIndependent, let index = indexByReference[reference] { return index }
@@ -130,7 +131,8 @@ final class SchemaCompiler {
         return nil
     }
 
-    /// What a reference means. Its file is read only now, because an example may also have a field `$ref`.
+    /// Resolves a reference, and loads its file if necessary. Files are not loaded in advance, because a field named
+    /// `$ref` may be mere data in an example.
     func resolve(_ reference: String, from location: SchemaLocation) -> SchemaResources.Target {
         let target = resources.resolve(reference, from: location)
         guard case .external(let uri) = target, let file = files?.file(at: uri) else { return target }
@@ -153,7 +155,7 @@ final class SchemaCompiler {
         findings.append(DocumentFinding(kind: kind, pointer: pointer, message: message))
     }
 
-    /// Notes a reference to a text that is not among the resources.
+    /// Reports a reference to an external document that was not provided.
     func notGiven(_ uri: String, at pointer: String) {
         if let failure = files?.failures[uri] { return problem(pointer, failure) }
         finding(.externalReference, pointer, "refers to \(uri), which was not given: nothing is checked here")
@@ -162,7 +164,8 @@ final class SchemaCompiler {
     static let misplacedReference =
         "OpenAPI allows no $ref here; give each entry a $ref of its own, or bundle the files into one"
 
-    /// For a `$ref` in place of a whole list or map. It comes first, because references to the entries fail with it.
+    /// Reports a `$ref` that replaces a whole array or map. This error is listed first, because it also breaks the
+    /// references to the entries.
     func refuseReference(at pointer: String) {
         problems.insert(DocumentError.Problem(pointer: pointer, message: Self.misplacedReference), at: 0)
     }

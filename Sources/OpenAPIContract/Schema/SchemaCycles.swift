@@ -1,8 +1,8 @@
-/// Finds schemas that apply themselves to the same value, with no step into it: checking them would never end.
+/// Finds cycles of schemas that apply to the same value without descending into it. Validation would never terminate.
 struct SchemaCycles {
     private enum Mark { case new, open, done }
 
-    /// The places where a circle closes, in the order of the table.
+    /// The location at which each cycle closes, in table order.
     private(set) var pointers: [String] = []
 
     init(nodes: [SchemaNode]) {

@@ -32,7 +32,7 @@ extension SchemaDraft {
         var object = rules.object ?? ObjectRules()
         switch keyword {
         case "properties":
-            // `required` may have been read before.
+            // `required` may precede `properties`, in which case its names are already recorded.
             let known = object.requiredElsewhere
             object.requiredElsewhere = []
             for (name, schema) in schemaMap(keyword, value) {
@@ -64,7 +64,7 @@ extension SchemaDraft {
     }
 
     private func additionalProperties(_ value: JSON) -> Int? {
-        // `true` is the default in both dialects; in 3.0 it is no schema.
+        // `true` is the default in both dialects, but OpenAPI 3.0 does not treat it as a schema.
         switch value {
         case .bool(true): return compiler.dialect == .openAPI30 ? nil : subschema("additionalProperties")
         case .bool(false) where compiler.dialect == .openAPI30: return compiler.neverSchema()
@@ -117,7 +117,7 @@ extension SchemaDraft {
         case "oneOf": if let schemas = schemaList(keyword, value) { rules.applicators.append(.oneOf(schemas)) }
         case "not": rules.applicators.append(.not(subschema(keyword)))
         case "if": readConditional()
-        // Read with `if`, and without effect alone.
+        // These are compiled together with `if`, and have no effect without it.
         case "then", "else": if members["if"] == nil { _ = subschema(keyword) }
         case "dependentSchemas": rules.applicators.append(.dependentSchemas(schemaMap(keyword, value)))
         case "$defs": _ = schemaMap(keyword, value)
@@ -129,7 +129,7 @@ extension SchemaDraft {
     private mutating func readConditional() {
         let consequence = members["then"].map { _ in subschema("then") }
         let alternative = members["else"].map { _ in subschema("else") }
-        // Kept even without both, because what `if` sees counts as evaluated.
+        // Keep `if` even without `then` and `else`, because it affects `unevaluatedProperties` and `unevaluatedItems`.
         rules.applicators.append(
             .conditional(condition: subschema("if"), consequence: consequence, alternative: alternative))
     }
@@ -139,7 +139,7 @@ extension SchemaDraft {
         guard let initial = compiler.schema(referredToBy: text, at: location, keyword: "$dynamicRef") else { return }
         let name = URIReference(text).fragment ?? ""
         let schemas = compiler.schemas(dynamicallyAnchoredAs: name)
-        // Dynamic only if the plain reading already leads to a dynamic anchor.
+        // A `$dynamicRef` acts as a plain `$ref` unless its static target has the dynamic anchor.
         guard schemas.values.contains(initial) else { return rules.applicators.append(.reference(initial)) }
         rules.applicators.append(.dynamicReference(initial: initial, schemaByResource: schemas))
     }

@@ -1,7 +1,8 @@
 import WireJSON
 
 extension SchemaDraft {
-    /// Keywords about any kind of value. False when `keyword` is none of them, as in the other readers.
+    /// Reads a keyword that applies to values of any type. Like the other readers, it returns false for a keyword that
+    /// it does not handle.
     mutating func readTypeKeyword(_ keyword: String, _ value: JSON) -> Bool {
         switch keyword {
         case "type": readType(value)
@@ -81,7 +82,8 @@ extension SchemaDraft {
         return true
     }
 
-    /// A boolean in OpenAPI 3.0, a number since 3.1; the wrong one of the two is applied as it is meant, and named.
+    /// An exclusive limit is a Boolean in OpenAPI 3.0 and a number in 3.1. The other dialect's form is applied too, but
+    /// is reported.
     private mutating func readExclusiveLimit(_ keyword: String, _ value: JSON) {
         switch (value, compiler.dialect) {
         case (.bool, .openAPI30): break

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// One schema on its way to a node: reads keyword by keyword, and names each it cannot use.
+/// Builds the node for one schema. It reads the keywords one by one, and reports those that it cannot apply.
 struct SchemaDraft {
     let compiler: SchemaCompiler
     let location: SchemaLocation
@@ -21,7 +21,7 @@ struct SchemaDraft {
         finishTypes()
     }
 
-    /// OpenAPI 3.0: what stands beside `$ref` does not count.
+    /// Reads only the `$ref`, because OpenAPI 3.0 ignores its sibling keywords.
     private mutating func readReferenceAlone(_ reference: JSON) {
         readKeyword("$ref", reference)
         for key in members.keys where !["$ref", "summary", "description"].contains(key) && !key.hasPrefix("x-") {
@@ -120,12 +120,12 @@ struct SchemaDraft {
         compiler.finding(kind, compiler.resources.display(location.appending(keyword)), "\(keyword) \(message)")
     }
 
-    /// Reports a keyword whose value it cannot have.
+    /// Reports a keyword that has an invalid value.
     func malformed(_ keyword: String, _ expected: String, _ value: JSON) {
         finding(.malformedKeyword, keyword, "must be \(expected), not \(value.shortDescription): not applied")
     }
 
-    /// A number that counts something: an integer from 0 up.
+    /// Reads a keyword whose value must be a non-negative integer.
     func count(_ keyword: String, _ value: JSON) -> Int? {
         guard let number = value.intValue, number >= 0, let count = Int(exactly: number) else {
             malformed(keyword, "an integer from 0 up", value)
@@ -134,7 +134,7 @@ struct SchemaDraft {
         return count
     }
 
-    /// A list of texts.
+    /// Reads a keyword whose value must be an array of strings.
     func strings(_ keyword: String, _ value: JSON) -> [String]? {
         let texts = value.arrayValue?.compactMap(\.stringValue)
         guard let texts, texts.count == value.arrayValue?.count else {

@@ -54,7 +54,8 @@ extension SchemaEvaluator {
         return first != nil || failAlternatives("oneOf", schemas, value, node)
     }
 
-    /// No alternative fits. When it is clear which one was meant, its faults say more than the bare fact.
+    /// Reports that no alternative matches. If it is clear which one was intended, its violations are reported, because
+    /// they are more helpful.
     private mutating func failAlternatives(
         _ keyword: String, _ schemas: [Int], _ value: JSON, _ node: SchemaNode
     ) -> Bool {
@@ -76,7 +77,7 @@ extension SchemaEvaluator {
             found: value.shortDescription)
     }
 
-    /// Whether a fault of an alternative is that it is for other kinds of values altogether.
+    /// Whether the violation shows that an alternative is meant for a different type or constant altogether.
     private func isAboutKind(_ fault: Violation) -> Bool {
         fault.pointer == pointer && ["type", "const", "enum", "false"].contains(fault.keyword)
     }

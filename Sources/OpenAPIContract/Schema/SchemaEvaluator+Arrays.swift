@@ -55,7 +55,7 @@ extension SchemaEvaluator {
             found: "\(count)")
     }
 
-    /// The places of two elements that are the same.
+    /// Returns the indices of the first pair of equal elements.
     private static func firstRepetition(in elements: [JSON]) -> (Int, Int)? {
         var placesByHash: [Int: [Int]] = [:]
         for (index, element) in elements.enumerated() {

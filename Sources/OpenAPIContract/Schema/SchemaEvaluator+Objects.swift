@@ -76,7 +76,7 @@ extension SchemaEvaluator {
             found: value.shortDescription)
     }
 
-    /// Some required member is missing; that may be right for this direction.
+    /// Reports missing required fields. A request may omit a `readOnly` field, and a response a `writeOnly` one.
     private mutating func checkMissing(_ object: JSONObject, _ rules: ObjectRules, _ node: SchemaNode) -> Bool {
         var isValid = true
         for property in rules.properties.properties where property.isRequired && object[property.name] == nil {

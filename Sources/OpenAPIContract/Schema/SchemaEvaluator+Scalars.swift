@@ -57,7 +57,7 @@ extension SchemaEvaluator {
 
     private func meets(_ rule: StringRule, _ text: String) -> Bool {
         switch rule {
-        // A scalar takes one to four bytes, so the byte count often settles it.
+        // A scalar takes one to four bytes, so the byte count often avoids the need to count scalars.
         case .minLength(let limit): text.utf8.count >= limit && text.unicodeScalars.count >= limit
         case .maxLength(let limit): text.utf8.count <= limit || text.unicodeScalars.count <= limit
         case .pattern(let pattern): pattern.matches(text) ?? false

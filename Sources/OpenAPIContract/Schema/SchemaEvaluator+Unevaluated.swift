@@ -1,9 +1,9 @@
 import WireJSON
 
-/// `unevaluatedItems` and `unevaluatedProperties`.
+/// Implements `unevaluatedItems` and `unevaluatedProperties`.
 ///
-/// What other keywords have seen is found out afterwards, by asking the schemas again, and only where one of the two
-/// keywords stands: schemas without them pay nothing.
+/// Instead of tracking annotations, it evaluates the subschemas again to find the items and fields that they cover.
+/// Schemas without these keywords therefore have no overhead.
 extension SchemaEvaluator {
     mutating func checkUnevaluated(_ value: JSON, _ node: SchemaNode) -> Bool {
         var isValid = true
@@ -33,7 +33,8 @@ extension SchemaEvaluator {
             at: step, node, keyword, expected: "nothing that no other keyword describes", found: value.shortDescription)
     }
 
-    /// The schemas that `node` applies to the value itself and that it meets: what they see counts as seen.
+    /// Returns the subschemas that `node` applies to the value itself and that accept it. The items and fields that
+    /// they cover count as evaluated.
     private mutating func metSubschemas(of node: SchemaNode, _ value: JSON) -> [Int] {
         var met: [Int] = []
         for applicator in node.rules.applicators {

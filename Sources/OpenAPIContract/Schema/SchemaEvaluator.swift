@@ -1,9 +1,9 @@
 import WireJSON
 
-/// Checks one value against one schema.
+/// Validates one value against one schema.
 ///
-/// Works in two ways with the same rules: plainly, where the first fault ends it and nothing is written down, and
-/// explaining, where every fault becomes a violation. Values are nearly always right, so the plain way comes first.
+/// It has two modes with the same rules. The fast mode stops at the first failure and records nothing. The explaining
+/// mode records every violation. Nearly all values are valid, so the fast mode runs first.
 struct SchemaEvaluator {
     enum Step {
         case member(String)
@@ -21,10 +21,10 @@ struct SchemaEvaluator {
     private var stepsLeft: Int
     private var isExhausted = false
 
-    /// Schemas that can be open at once: more than the levels of the deepest body, and well within any stack.
+    /// The recursion limit. It exceeds the nesting of the deepest accepted body, and is too low to overflow the stack.
     private static let maximumDepth = 800
-    /// Schemas applied to one value in all. A recursive schema with alternatives can double the work at each level; a
-    /// body of 8 MiB with plain schemas stays below.
+    /// The limit on schema evaluations in one validation. A recursive schema with alternatives can double the work at
+    /// each level. A body of 8 MiB with ordinary schemas stays below the limit.
     static let maximumSteps = 10_000_000
 
     init(
@@ -39,11 +39,11 @@ struct SchemaEvaluator {
 
     var isExplaining: Bool { location != nil }
 
-    /// What a check came to.
+    /// The result of a validation.
     enum Verdict {
         case valid
         case invalid
-        /// It was given up: too deep or too long.
+        /// Validation was abandoned at the depth limit or the step limit.
         case exhausted
     }
 
@@ -52,13 +52,14 @@ struct SchemaEvaluator {
         return isExhausted ? .exhausted : (isValid ? .valid : .invalid)
     }
 
-    /// Every fault; for an evaluator that explains.
+    /// Returns all violations. The evaluator must be in explaining mode.
     consuming func violations(of value: JSON, _ schema: Int) -> [Violation] {
         if case .exhausted = verdict(on: value, schema) { return exhaustion(of: value, schema) }
         return violations
     }
 
-    /// The one fault of a value that takes too long to check; for an evaluator that explains.
+    /// Returns a single violation that says that validation exceeded its limits. The evaluator must be in explaining
+    /// mode.
     consuming func exhaustion(of value: JSON, _ schema: Int) -> [Violation] {
         path = []
         violations = []
@@ -67,7 +68,7 @@ struct SchemaEvaluator {
         return violations
     }
 
-    /// Whether `value` meets the schema, noting faults when explaining.
+    /// Whether `value` is valid against the schema. In explaining mode, this also records violations.
     mutating func check(_ value: JSON, _ schema: Int) -> Bool {
         var node = nodes[schema]
         stepsLeft -= 1
@@ -126,7 +127,7 @@ struct SchemaEvaluator {
         return isValid
     }
 
-    /// Notes a fault when explaining. Always false, so that a check can end with it.
+    /// Records a violation in explaining mode. It always returns false, so that a check can end with `return fail(…)`.
     mutating func fail(
         _ node: SchemaNode, _ keyword: String, expected: @autoclosure () -> String, found: @autoclosure () -> String
     ) -> Bool {
@@ -149,7 +150,7 @@ struct SchemaEvaluator {
         }
     }
 
-    /// Checks a part of the value under the step that leads to it.
+    /// Validates a field or an element, with `step` appended to the current path.
     mutating func check(_ value: JSON, _ schema: Int, at step: @autoclosure () -> Step) -> Bool {
         guard isExplaining else { return check(value, schema) }
         path.append(step())
@@ -157,7 +158,7 @@ struct SchemaEvaluator {
         return check(value, schema)
     }
 
-    /// Notes a fault of a part of the value.
+    /// Records a violation at a field or an element of the current value.
     mutating func fail(
         at step: @autoclosure () -> Step, _ node: SchemaNode, _ keyword: String,
         expected: @autoclosure () -> String, found: @autoclosure () -> String
@@ -168,7 +169,7 @@ struct SchemaEvaluator {
         return fail(node, keyword, expected: expected(), found: found())
     }
 
-    /// Whether `value` meets the schema, without noting anything.
+    /// Whether `value` is valid against the schema. This never records violations.
     mutating func holds(_ value: JSON, _ schema: Int) -> Bool {
         guard isExplaining else { return check(value, schema) }
         var quiet = SchemaEvaluator(nodes: nodes, direction: direction)
@@ -178,7 +179,7 @@ struct SchemaEvaluator {
         return result
     }
 
-    /// The faults of `value` against an alternative, as if it were the only one.
+    /// Returns the violations of one alternative of `anyOf` or `oneOf`, without recording them.
     mutating func faults(of value: JSON, _ schema: Int) -> [Violation] {
         var explaining = self
         explaining.violations = []

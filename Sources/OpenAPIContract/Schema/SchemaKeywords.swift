@@ -9,7 +9,7 @@ enum SchemaKeywords {
         "properties", "patternProperties", "dependentSchemas", "$defs", "definitions",
     ]
 
-    /// Keywords that describe and never make a value wrong.
+    /// Annotation keywords, which do not affect validation.
     static let annotations: Set<String> = [
         "title", "description", "default", "example", "deprecated", "externalDocs", "xml", "readOnly", "writeOnly",
         "discriminator",
@@ -19,7 +19,7 @@ enum SchemaKeywords {
         "contentMediaType", "contentSchema", "definitions",
     ]
 
-    /// Keywords the schema object of OpenAPI 3.0 knows.
+    /// The keywords of OpenAPI 3.0's Schema Object.
     static let openAPI30: Set<String> = annotations.union([
         "$ref", "type", "nullable", "enum", "format", "multipleOf", "maximum", "exclusiveMaximum", "minimum",
         "exclusiveMinimum", "maxLength", "minLength", "pattern", "maxItems", "minItems", "uniqueItems",

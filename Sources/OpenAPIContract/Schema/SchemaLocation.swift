@@ -1,6 +1,6 @@
-/// Where a schema stands: which of the loaded texts, and the pointer into it.
+/// The location of a schema: one of the loaded documents, and a JSON pointer into it.
 struct SchemaLocation: Hashable, Sendable {
-    /// 0 is the document itself; others are resources given along with it.
+    /// The document's index. The root document is 0, and the others are external resources.
     let document: Int
     let pointer: String
 
@@ -8,7 +8,7 @@ struct SchemaLocation: Hashable, Sendable {
         SchemaLocation(document: document, pointer: JSONPointer.appending(token, to: pointer))
     }
 
-    /// This location and those around it, innermost first.
+    /// This location and its ancestors, innermost first.
     var enclosing: [SchemaLocation] {
         var result = [self]
         var pointer = Substring(pointer)

@@ -1,13 +1,13 @@
 import WireJSON
 
-/// One compiled schema. Subschemas are indices into the table the node lives in, so recursion costs nothing.
+/// One compiled schema. It refers to subschemas by their index in the table, which allows recursive schemas.
 final class SchemaNode: Sendable {
     let rules: SchemaRules
-    /// Where the schema stands: `#/components/schemas/Job`.
+    /// The schema's location, such as `#/components/schemas/Job`.
     let pointer: String
     /// The schema resource (`$id`) it belongs to; 0 for the document.
     let resource: Int
-    /// The schema this one stands for, when it is a reference inside its resource and nothing else.
+    /// The index of the target, if this schema consists only of a `$ref` within the same resource.
     let alias: Int?
     let plainValues: PlainValues
 
@@ -19,13 +19,13 @@ final class SchemaNode: Sendable {
         plainValues = PlainValues(rules)
     }
 
-    /// The node with what only the finished table tells: its alias, and the marks `readOnly` and `writeOnly` of the
-    /// schema it merely refers to.
+    /// If this node is only a `$ref`, returns a copy with `alias` set and with the target's `readOnly` and `writeOnly`.
+    /// The target must already be compiled.
     func linked(in nodes: [SchemaNode]) -> SchemaNode {
         guard let target = rules.onlyReference else { return self }
         var rules = rules
         var node = nodes[target]
-        // References may lead in a circle, which is reported elsewhere.
+        // The loop is bounded because references may form a cycle, which is reported elsewhere.
         for _ in 0..<64 {
             rules.isReadOnly = rules.isReadOnly || node.rules.isReadOnly
             rules.isWriteOnly = rules.isWriteOnly || node.rules.isWriteOnly
@@ -37,9 +37,9 @@ final class SchemaNode: Sendable {
     }
 }
 
-/// What a schema demands, grouped by the kind of value it is about.
+/// A schema's constraints, grouped by the type of value to which they apply.
 struct SchemaRules: Sendable {
-    /// The schema `true` or `false`.
+    /// The fixed result of the Boolean schema `true` or `false`. It is nil for other schemas.
     var always: Bool?
     var types: TypeSet = .all
     var constant: JSON?
@@ -55,7 +55,7 @@ struct SchemaRules: Sendable {
     var isWriteOnly = false
     var discriminator: Discriminator?
 
-    /// The target of `$ref` when nothing that makes values wrong stands beside it.
+    /// The target of `$ref`, if the schema has no other validation keyword.
     fileprivate var onlyReference: Int? {
         guard applicators.count == 1, case .reference(let target) = applicators[0], always == nil, types == .all,
             constant == nil, allowedValues == nil, numbers.isEmpty, strings.isEmpty, array == nil, object == nil,
@@ -73,9 +73,9 @@ enum NumberRule: Sendable {
 }
 
 enum StringRule: Sendable {
-    /// In Unicode scalars.
+    /// The minimum length in Unicode scalars.
     case minLength(Int)
-    /// In Unicode scalars.
+    /// The maximum length in Unicode scalars.
     case maxLength(Int)
     case pattern(Pattern)
     case format(StringFormat)
@@ -96,7 +96,7 @@ struct ObjectRules: Sendable {
     var properties: PropertyTable = PropertyTable()
     var patternProperties: [(pattern: Pattern, schema: Int)] = []
     var additionalProperties: Int?
-    /// Demanded names that `properties` does not describe; the others are marked there.
+    /// The required fields that are not in `properties`. Those that are in it have a flag there.
     var requiredElsewhere: [String] = []
     var minProperties: Int?
     var maxProperties: Int?
@@ -107,7 +107,7 @@ struct ObjectRules: Sendable {
 /// A keyword that applies other schemas to the same value.
 enum Applicator: Sendable {
     case reference(Int)
-    /// `$dynamicRef`: the schema in the outermost resource of the dynamic scope that has one, else `initial`.
+    /// A `$dynamicRef`. It resolves to the anchor in the outermost resource of the dynamic scope, or else to `initial`.
     case dynamicReference(initial: Int, schemaByResource: [Int: Int])
     case allOf([Int])
     case anyOf([Int])
@@ -117,8 +117,8 @@ enum Applicator: Sendable {
     case dependentSchemas([(name: String, schema: Int)])
 }
 
-/// OpenAPI's `discriminator`: tells which alternative a value means to be. It only sharpens messages here: whether the
-/// value is right is decided by the schemas alone.
+/// OpenAPI's `discriminator`, which identifies the alternative that a value is meant to match. It is used only to
+/// improve messages, and never affects validity.
 struct Discriminator: Sendable {
     let propertyName: String
     var schemaByValue: [String: Int]

@@ -3,7 +3,7 @@ package struct SchemaOutline: Sendable {
     /// The position in the value, as a JSON pointer with `*` for any element: `/*/spec`.
     package let pointer: String
     package private(set) var fields: [String: SchemaOutline] = [:]
-    /// Whether `fields` has every name that means something here. False for free-form objects and maps.
+    /// Whether `fields` lists every field that the value can have. It is false for free-form objects and maps.
     package private(set) var isComplete = false
     private var elements: [SchemaOutline] = []
 

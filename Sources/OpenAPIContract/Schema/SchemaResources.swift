@@ -1,6 +1,6 @@
 import WireJSON
 
-/// The loaded texts, and what in them can be referred to by a URI: resources (`$id`) and anchors.
+/// The loaded documents, with an index of the resources (`$id`) and anchors that a URI can refer to.
 struct SchemaResources {
     private(set) var documents: [JSON] = []
     private(set) var documentURIs: [String] = []
@@ -13,7 +13,7 @@ struct SchemaResources {
     private(set) var dynamicAnchors: [String: [(uri: String, location: SchemaLocation, json: JSON)]] = [:]
     private var numberByURI: [String: Int] = [:]
     private var scanned: Set<SchemaLocation> = []
-    /// Whether any text names places by URI or anchor. Few do, and the others need no search for them.
+    /// Whether any document has an `$id` or an anchor. Most have neither, and then need not be scanned.
     private(set) var hasIdentifiers = false
 
     mutating func addDocument(_ json: JSON, uri: String) {
@@ -31,7 +31,8 @@ struct SchemaResources {
         locationByURI[uri] = location
     }
 
-    /// Adds a file unless it is known, and lets a second URI lead to it. Returns its root if it is new.
+    /// Adds a file unless it is already loaded, and registers `alias` as another URI for it. Returns its root if it is
+    /// new.
     mutating func addFile(_ json: JSON, uri: String, alias: String) -> SchemaLocation? {
         let known = documents.count
         if locationByURI[uri] == nil { addDocument(json, uri: uri) }
@@ -54,12 +55,12 @@ struct SchemaResources {
         JSONPointer.value(at: location.pointer, in: documents[location.document])
     }
 
-    /// The place for people: `#/components/schemas/Job`, with the text's URI before it when it is not the document.
+    /// Formats a location for messages, as in `#/components/schemas/Job`. An external document's URI precedes the `#`.
     func display(_ location: SchemaLocation) -> String {
         (location.document == 0 ? "" : documentURIs[location.document]) + "#" + location.pointer
     }
 
-    /// Notes every `$id` and anchor in the schema at `location` and below.
+    /// Indexes every `$id` and anchor in the schema at `location` and in its subschemas.
     mutating func scan(_ location: SchemaLocation) {
         guard hasIdentifiers, !scanned.contains(location), let value = value(at: location) else { return }
         scan(value, at: location, base: baseURI(of: location))
@@ -94,7 +95,7 @@ struct SchemaResources {
         }
     }
 
-    /// The URI references at `location` are resolved against.
+    /// Returns the base URI for resolving references at `location`.
     func baseURI(of location: SchemaLocation) -> String {
         guard hasIdentifiers else { return documentURIs[location.document] }
         for place in location.enclosing {
@@ -103,7 +104,7 @@ struct SchemaResources {
         return ""
     }
 
-    /// A number for the resource `uri`, the same for the same URI; the document's own is 0.
+    /// Returns a stable number for the resource `uri`. The root document has the number 0.
     mutating func number(ofResource uri: String) -> Int {
         if let number = numberByURI[uri] { return number }
         numberByURI[uri] = numberByURI.count
@@ -112,13 +113,13 @@ struct SchemaResources {
 
     enum Target {
         case found(SchemaLocation, JSON)
-        /// The text is loaded and has no such place.
+        /// The document is loaded, but the target does not exist in it.
         case dangling
-        /// The text is not loaded.
+        /// The target's document is not loaded.
         case external(uri: String)
     }
 
-    /// What `reference`, written at `location`, means.
+    /// Resolves a reference that appears at `location`.
     func resolve(_ reference: String, from location: SchemaLocation) -> Target {
         let base = baseURI(of: location)
         let target = URIReference(reference).resolved(against: URIReference(base))

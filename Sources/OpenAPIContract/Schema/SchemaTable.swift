@@ -1,15 +1,15 @@
 import Synchronization
 
-/// The schemas of a document, each compiled when it is first needed if it was not before.
+/// The schemas of a document. Any that are not compiled yet are compiled on first use.
 ///
-/// Schemas are handed out while the document is still being read, by the initialiser that made table and compiler, before
-/// anybody else can see them. After that the compiler is used under the lock alone, which is what makes the sharing safe.
+/// The compiler is not thread-safe. It is used without the lock only during the document's initialiser, before another
+/// thread can see it. Every later access holds the lock, which makes this class safe to share.
 final class SchemaTable: @unchecked Sendable {
     private let compiler: SchemaCompiler
     private let lock = Mutex(())
 
     init(_ compiler: SchemaCompiler) { self.compiler = compiler }
 
-    /// The nodes by index; compiled are at least that at `index` and all that it leads to.
+    /// Compiles the schema at `index` and all that it refers to, if necessary, and returns the whole table.
     func nodes(from index: Int) -> [SchemaNode] { lock.withLock { _ in compiler.nodes(from: index) } }
 }

@@ -1,13 +1,13 @@
 import WireJSON
 
-/// A set of JSON kinds, as the keyword `type` names them.
+/// A set of the JSON types that the keyword `type` can name.
 struct TypeSet: OptionSet, Sendable {
     let rawValue: UInt8
 
     static let null = TypeSet(rawValue: 1)
     static let boolean = TypeSet(rawValue: 2)
     static let integer = TypeSet(rawValue: 4)
-    /// Numbers that are no integers; `type: number` is this and `integer`.
+    /// Numbers that are not integers. `type: number` is the union of this and `integer`.
     static let fraction = TypeSet(rawValue: 8)
     static let string = TypeSet(rawValue: 16)
     static let array = TypeSet(rawValue: 32)
@@ -15,7 +15,7 @@ struct TypeSet: OptionSet, Sendable {
     static let number: TypeSet = [.integer, .fraction]
     static let all = TypeSet(rawValue: 127)
 
-    /// The set a word of `type` stands for; nil when it is none of the seven words.
+    /// Creates the set for a type name. Returns nil unless it is one of JSON Schema's seven types.
     init?(word: String) {
         switch word {
         case "null": self = .null
@@ -45,7 +45,7 @@ struct TypeSet: OptionSet, Sendable {
         }
     }
 
-    /// The words, for people: `string or null`.
+    /// The types as messages show them, such as `string or null`.
     var words: String {
         var names: [String] = []
         if contains(.object) { names.append("object") }

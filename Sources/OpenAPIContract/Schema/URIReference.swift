@@ -1,4 +1,4 @@
-/// A URI or relative reference taken apart, as RFC 3986 section 5 needs it. Reads any text; checks nothing.
+/// A URI or a relative reference, split into components for resolution (RFC 3986, section 5). It is not validated.
 struct URIReference: Hashable {
     var scheme: String?
     var authority: String?
@@ -55,7 +55,7 @@ struct URIReference: Hashable {
         return copy
     }
 
-    /// The absolute reference this means when it is read in `base`.
+    /// Resolves this reference against a base URI.
     func resolved(against base: URIReference) -> URIReference {
         var result = self
         if scheme != nil { return result }
@@ -83,7 +83,7 @@ struct URIReference: Hashable {
             case ".": if isLast { kept.append("") }
             case "..":
                 if kept.isEmpty || kept.last == ".." {
-                    // A relative path may lead out of its folder.
+                    // Keep a leading `..`, because a relative path may point outside its folder.
                     kept.append(part)
                 } else if kept != [""] {
                     kept.removeLast()

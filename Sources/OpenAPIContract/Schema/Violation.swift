@@ -1,4 +1,4 @@
-/// One place where an exchange, or a bare value, breaks the document.
+/// One violation of the document by an exchange or a standalone value.
 public struct Violation: Hashable, Sendable, CustomStringConvertible {
     /// The part of an exchange a violation is in.
     public enum Location: Hashable, Sendable {
@@ -17,13 +17,13 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
     public let location: Location
     /// JSON pointer into the value at `location`; empty for the whole of it.
     public let pointer: String
-    /// The keyword of the schema, or the field of the OpenAPI document, that is broken.
+    /// The schema keyword or OpenAPI field that is violated.
     public let keyword: String
-    /// Where in the document that keyword stands: `#/components/schemas/Job/required`.
+    /// The keyword's location in the document, such as `#/components/schemas/Job/required`.
     public let schemaPointer: String
-    /// What would be right, in words.
+    /// A description of what was expected.
     public let expected: String
-    /// What is there, in words, shortened. May show parts of the value.
+    /// A short description of what was found. It may quote parts of the value.
     public let found: String
 
     public init(
@@ -37,7 +37,7 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
         self.found = found
     }
 
-    /// `response body /data/0/id: type: expected integer, found string "12" (#/components/schemas/Job/…)`
+    /// One line, such as `response body /data/0/id: type: expected integer, found string "12" (#/components/…)`.
     public var description: String {
         let place = pointer.isEmpty ? location.description : "\(location) \(pointer)"
         return "\(place): \(keyword): expected \(expected), found \(found) (\(schemaPointer))"

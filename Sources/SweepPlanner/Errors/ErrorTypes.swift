@@ -1,14 +1,14 @@
 /// A family of error types, by their names in Python, Go and JavaScript. A name without a module matches in any module.
 struct ErrorTypes {
-    /// What code raises when its data is not as it assumes.
+    /// The errors that code raises when its assumptions about its data are wrong.
     static let programming = ErrorTypes(
         misuse.names + [
             "LookupError", "KeyError", "IndexError", "ValueError", "JSONDecodeError", "UnicodeDecodeError",
             "UnicodeEncodeError", "StopIteration", "ZeroDivisionError", "runtime.Error",
         ])
-    /// What code raises when it uses a name or a value wrongly.
+    /// The errors that code raises when it misuses a name or a value.
     static let misuse = ErrorTypes(["AttributeError", "NameError", "UnboundLocalError", "TypeError", "ReferenceError"])
-    /// What Django, peewee and SQLAlchemy raise for a record that the code took for granted.
+    /// The errors that Django, peewee and SQLAlchemy raise when a required record does not exist.
     static let missingRecord = ErrorTypes(["DoesNotExist", "NoResultFound"])
     /// These errors come from a lookup that found nothing, or from using its empty result.
     static let failedLookup = ErrorTypes(

@@ -7,10 +7,10 @@ struct RequestEvidence {
     private let trace: Trace
     private let passing: Trace
     private let faulted: Trace.Request
-    /// The index of the faulted call among the application's.
+    /// The index of the faulted call among the application's calls.
     private let rank: Int
     private let later: [Trace.Request]
-    /// What followed the same call in the passing run.
+    /// The requests that followed the same call in the passing run.
     private let usuallyLater: [Trace.Request]
     private let steps: StepEvidence?
 
@@ -121,7 +121,7 @@ struct RequestEvidence {
         func rows(_ calls: [Trace.Request]) -> [Int] { calls.flatMap { $0.reportedRows ?? [] } }
         let lost = Set(rows([faulted]))
         let usual = rows(passing.calls)
-        // A worker that gives all its runs one ID repeats that ID without resending anything.
+        // A worker may use one ID for all its runs, and then a repeated ID does not show that it resent a report.
         guard !lost.isEmpty, Set(usual).count == usual.count else { return false }
         return lost.isSubset(of: rows(later.filter(\.succeeded))) && Set(rows(trace.calls)).count <= usual.count
     }

@@ -16,7 +16,7 @@ package struct Plan: Codable, Sendable {
     package private(set) var notSwept: String?
     /// Whether the test used a mocked API or ran a job.
     package private(set) var usesMock = false
-    /// The kinds of which the budget has left out at least one variant.
+    /// The kinds of variant of which at least one was dropped to stay within the budget.
     private(set) var cutKinds: [String] = []
     let coverage: HandlerCoverage
     let failedSelfChecks: [FailedSelfCheck]
@@ -179,7 +179,7 @@ package struct Plan: Codable, Sendable {
     private static func everyFault(at points: [Point], _ trace: Trace, _ catalogue: FaultCatalogue) -> [Variant] {
         let runs = min(Trace.limit, max(trace.fired, trace.runs.count))
         let byNumber = Dictionary(grouping: points, by: \.number)
-        // The default plan has these wherever they can occur.
+        // The default plan already includes these events wherever they can occur.
         let planned = Variant.TestEvent.allCases.map(\.rawValue) + [Variant.webhookEarly]
         let names = catalogue.faults.filter { !planned.contains($0.name) }.map {
             ["reset": Variant.responseLost, "status": Variant.transient503][$0.name] ?? $0.name

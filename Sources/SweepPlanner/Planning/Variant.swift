@@ -191,7 +191,7 @@ package enum Variant: Hashable, Sendable {
     }
 }
 
-/// The operations of the Scheduler0 API that have events of their own.
+/// The Scheduler0 operations for which the sweep has specific events.
 package enum OperationID {
     package static let createJobs = "createJobs"
     package static let listJobs = "listJobs"

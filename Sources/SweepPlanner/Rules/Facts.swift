@@ -35,7 +35,7 @@ struct Facts {
         var gaveUp = false
         /// Whether more POST requests were carried out than in the passing run, and the number of jobs or runs differs.
         var leftDuplicate = false
-        /// Whether what a repeated POST created is still there.
+        /// Whether the resources that a POST and its retry created both still exist.
         var keptBothResults = false
         /// Whether the same call into the application had deleted a job, and now has no replacement.
         var deletedJobFirst = false
@@ -43,7 +43,7 @@ struct Facts {
         var lookedAtTask = false
         /// Whether the task was read by a call into the application that had not started it.
         var onlyPassesTaskOn = false
-        /// Whether every later call may have come after the test had failed.
+        /// Whether all calls after the fault may have been made after the test had already failed.
         var mayFollowFailure = false
         /// Whether a webhook handler made the request, and then failed its webhook.
         var failedItsWebhook = false
@@ -60,7 +60,8 @@ struct Facts {
         var mayBeRetried = false
         /// Whether the retry came during the same advance of the clock, and so before the test could check the result.
         var wasRetriedAtOnce = false
-        /// Whether the test failed before it advanced the clock, where the passing run had not yet had the webhook.
+        /// Whether the test failed before advancing the clock, at a point where the passing run had not yet received
+        /// the webhook.
         var cameBeforeTestWaited = false
         /// Whether the handler made the declared call more often than usual.
         var repeatedDependency = false
@@ -83,7 +84,8 @@ struct Facts {
     /// The result of the control run, which runs the same test under a milder version of the event.
     enum Control {
         case passes, fails
-        /// It passes, and differs only in how many runs of the same schedules fall into the test's period.
+        /// The control run passes. It differs only in how many scheduled runs fall within the time that the test
+        /// covers.
         case differsOnlyInPeriod
     }
 
@@ -109,7 +111,7 @@ struct Facts {
     var endedInLoop = false
     /// Whether the test failed right after it read a request log that the event has changed.
     var failedOnRequestLog = false
-    /// Whether the test's last call was one of its own that ran no jobs.
+    /// Whether the last call before the failure came from the test itself, and ran no jobs.
     var failedAfterReading = false
     /// Whether later calls in this world may belong to another test.
     var mayShareWorld = false

@@ -4,7 +4,7 @@ extension Rule {
         // The event did not occur.
         failedBeforeEvent, eventNotReached,
 
-        // The world shows a mistake, whatever the test asserts.
+        // The trace shows a bug, whatever the test asserts.
         forgeryAccepted, newFieldRefused, retriedTooSoon,
 
         // The test passed, or only misses a webhook that was withheld.

@@ -33,7 +33,7 @@ package struct TestRun: Codable, Sendable {
 struct TestStep: Codable, Sendable {
     /// Identifies the call across runs.
     let key: String
-    /// How many API calls the application had made when it returned.
+    /// The number of API calls that the application had made when this step returned.
     let calls: Int
     /// Whether it ended with an exception.
     var raised: Bool?
