@@ -110,14 +110,19 @@ struct Firing<Source: JobSource> {
         guard let timezone = source.plan(of: run.job).webhookTimezone,
             let midnight = MidnightFault.midnight(after: run.dueAt, in: timezone)
         else { return false }
+        var failure: (any Error)?
         let applied = engine.triggerFault(MidnightFault.self, subject) { fault in
             let arrival = midnight + fault.offset
             // Do not delay the run up to or past the job's next run, which would then be skipped.
             guard arrival > run.dueAt, following(run).map({ arrival < $0 }) ?? true else { return false }
             guard fault.staysInAdvance else { return true }
             guard let advance = engine.advance, arrival <= advance.target else { return false }
-            return (try? source.delivery(0, of: [run]))?.isForHandler == true
+            do { return try source.delivery(0, of: [run]).isForHandler } catch {
+                failure = error
+                return false
+            }
         }
+        if let failure { throw failure }
         if let applied { try schedules.postpone(job: run.jobID, until: midnight + applied.effect.offset) }
         return applied != nil
     }

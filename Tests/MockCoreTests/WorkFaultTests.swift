@@ -167,7 +167,7 @@ import WireJSON
         _ = prompt()
         let dueSoon: JSON = ["projectId": 123, "timezone": "UTC", "spec": "5 0 0 * * *", "executorId": 456]
         let created = test.call("POST", "/jobs", [dueSoon])
-        _ = test.world.earlyWebhook(before: created)
+        _ = try test.world.earlyWebhook(before: created)
         if name != "task-stuck" { _ = test.call("GET", "/async-tasks/\(created.data.stringValue ?? "none")") }
         _ = test.call("GET", "/jobs")
         _ = test.call("PUT", "/jobs/\(job)", ["modifiedBy": "t"])

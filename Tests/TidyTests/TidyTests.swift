@@ -37,6 +37,7 @@ import Testing
         (call: "UUID()", home: "", instead: "Identifiers"),
         (call: ".random(", home: "", instead: "Identifiers, or a generator with a seed"),
         (call: "try!", home: "", instead: "a thrown error"),
+        (call: "try? engine.", home: "", instead: "a thrown error, or readForHint"),
         (call: "fatalError(", home: "", instead: "a thrown error"),
         (call: "TODO", home: "", instead: "an issue"),
         (call: "@unchecked Sendable", home: "Schema/SchemaTable.swift", instead: "a value, an actor, or a Mutex"),

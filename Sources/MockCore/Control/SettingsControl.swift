@@ -60,6 +60,7 @@ package struct SettingsControl {
 extension World {
     /// Which jobs the execution quota has stopped, in one sentence; nil if none.
     package var quotaNotice: String? {
-        try? engine.store.access { db in try QuotaStops(api: scheduler0, db: db).message() }
+        engine.readForHint("the jobs that the quota stopped") { db in try QuotaStops(api: scheduler0, db: db).message()
+        }
     }
 }

@@ -39,7 +39,9 @@ package struct ControlRequest {
 
     var missingJob: ControlError {
         let name = parameters.text("id") ?? String(id)
-        let meant = try? access { db in try world.apis.compactMap { try $0.controlID(ofJobNamed: name, db) }.first }
+        let meant = world.engine.readForHint("the names of jobs") { db in
+            try world.apis.compactMap { try $0.controlID(ofJobNamed: name, db) }.first
+        }
         let hint = meant.map { "did you mean \($0)?" } ?? "GET /__admin/jobs lists them"
         guard parameters.number("id") != nil || name.contains(":") else {
             return .body("id \"\(name)\" is not the id of a job", hint: hint)

@@ -16,8 +16,15 @@ extension World {
 
     public var summary: Summary { Summary(clock: "\(engine.clock.mode)", plans: engine.agenda.lastSequence) }
 
-    /// The body that `GET /__admin/clock` returns.
-    public var clockOverview: JSON { (try? ClockControl.overview(engine)) ?? .null }
+    /// The body that `GET /__admin/clock` returns. If the database fails, it is null and `failures` has the error.
+    public var clockOverview: JSON {
+        do { return try readClockOverview() } catch {
+            failures.append("cannot read the clock: \(error)")
+            return .null
+        }
+    }
+
+    package func readClockOverview() throws -> JSON { try ClockControl.overview(engine) }
 
     /// The progress of the current advance, or nil if there is none.
     public var advanceProgress: JSON? {

@@ -8,7 +8,7 @@ extension World {
     /// Messages about workers that may explain why a test has failed.
     package var workerNotices: [String] {
         let awaited = Set(engine.awaitedRuns.map(\.executor)).sorted()
-        return ((try? engine.store.access(scheduler0.workerNotices.sentences)) ?? [])
+        return (engine.readForHint("the notices about workers", scheduler0.workerNotices.sentences) ?? [])
             + awaited.map { "the advance is waiting for a report of local executor \($0)" }
     }
 

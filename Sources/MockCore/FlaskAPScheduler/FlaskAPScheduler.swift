@@ -109,7 +109,9 @@ final class FlaskAPScheduler {
             return .response(response)
         } catch {
             // The transaction was rolled back, so the scheduler's state in memory must be reloaded.
-            try? engine.store.access(reload)
+            do { try engine.store.access(reload) } catch {
+                engine.failures.append("cannot reload the scheduler's state: \(error)")
+            }
             let body: JSON = ["error_message": .string("internal error: \(type(of: error))")]
             return engine.result(ofFailure: error, .flask(body, status: 500))
         }

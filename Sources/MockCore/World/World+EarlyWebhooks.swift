@@ -23,14 +23,16 @@ extension EarlyWebhook.RunID {
 }
 
 extension World {
-    package func earlyWebhook(before response: HTTPResponse) -> EarlyWebhook? {
+    package func earlyWebhook(before response: HTTPResponse) throws -> EarlyWebhook? {
         guard engine.faults.current(EarlyWebhookFault.self, at: engine.clock.now) != nil else { return nil }
         let isOld = options.usesOldRule(.earlyWebhooksLeaveNoTrace)
-        lazy var withinQuota = (try? engine.upcoming(until: engine.clock.now + DueWebhook.dueWithin, each: 20)) ?? []
-        for var delivery in dueWebhooks(after: response) {
+        lazy var withinQuota = Result { [engine] in
+            try engine.upcoming(until: engine.clock.now + DueWebhook.dueWithin, each: 20)
+        }
+        for var delivery in try dueWebhooks(after: response) {
             // A run that has begun is already counted against the quota, and has its place in the delivery log.
-            let hasBegun = hasRunBegun(of: delivery)
-            guard hasBegun || isOld || withinQuota.contains(where: { [$0.job] == delivery.cause.jobs }),
+            let hasBegun = try hasRunBegun(of: delivery)
+            guard try hasBegun || isOld || withinQuota.get().contains(where: { [$0.job] == delivery.cause.jobs }),
                 let met = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
             else { continue }
             delivery.cause.faults.append(met.name)
@@ -41,8 +43,8 @@ extension World {
         return nil
     }
 
-    private func hasRunBegun(of delivery: Delivery) -> Bool {
-        let run = try? engine.store.access { db in
+    private func hasRunBegun(of delivery: Delivery) throws -> Bool {
+        let run = try engine.store.access { db in
             try delivery.cause.jobs.first?.intValue.flatMap(JobRuns(api: scheduler0, db: db).find)
         }
         return run?.hasBegun == true
@@ -50,8 +52,8 @@ extension World {
 
     /// Whether the receiver accepted each early webhook whose run is still to come. The outcomes are among the store's
     /// counters, so they outlast a restart and are part of snapshots, backups and a recording's checkpoint.
-    package var earlyOutcomes: [EarlyWebhook.RunID: Bool] {
-        let counters = (try? engine.store.access(engine.counters)) ?? []
+    package func earlyOutcomes() throws -> [EarlyWebhook.RunID: Bool] {
+        let counters = try engine.store.access(engine.counters)
         return counters.filter { $0.name.hasPrefix(EarlyWebhook.RunID.prefix) }.reduce(into: [:]) { all, counter in
             all[EarlyWebhook.RunID(name: counter.name)] = counter.value != 0
         }

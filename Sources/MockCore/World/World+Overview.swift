@@ -19,10 +19,10 @@ extension World {
     }
 
     /// When the next run of any job is due.
-    package var nextRun: Instant? { try? engine.store.access { db in try engine.agenda.firstRun(db)?.at } }
+    package var nextRun: Instant? { engine.readForHint("the next run") { db in try engine.agenda.firstRun(db)?.at } }
 
     package func idleJobs(amongFirst count: Int) -> [IdleJob] {
-        let jobs = try? engine.store.access { db in
+        let jobs = engine.readForHint("the idle jobs") { db in
             try apis.flatMap { try $0.listJobs(limit: Int64(count), db).jobs }
         }
         return (jobs ?? []).prefix(count).compactMap { job in

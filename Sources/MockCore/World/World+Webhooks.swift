@@ -5,25 +5,27 @@ package import WireJSON
 /// What the server has to know about a world's webhooks, beyond sending them.
 extension World {
     /// The webhooks that the jobs created by this response's request will send within seconds.
-    package func dueWebhooks(after response: HTTPResponse) -> [Delivery] {
+    package func dueWebhooks(after response: HTTPResponse) throws -> [Delivery] {
         let jobs = response.notes.createdJobs
         guard !jobs.isEmpty else { return [] }
-        return (try? engine.store.access { db in try DueWebhook(api: scheduler0, db: db).all(of: jobs) }) ?? []
+        return try engine.store.access { db in try DueWebhook(api: scheduler0, db: db).all(of: jobs) }
     }
 
     /// The highest `retryMax` among the delivery's jobs.
-    package func retryMax(of delivery: Delivery) -> Int64 { jobs(of: delivery).map { $0.retryMax }.max() ?? 0 }
+    package func retryMax(of delivery: Delivery) throws -> Int64 {
+        try jobs(of: delivery).map { $0.retryMax }.max() ?? 0
+    }
 
     /// Whether the fault `webhook-late` can apply to this delivery's run.
-    package func isBeforeMidnight(_ delivery: Delivery) -> Bool {
-        jobs(of: delivery).contains { MidnightFault.midnight(after: delivery.cause.runAt, in: $0.timezone) != nil }
+    package func isBeforeMidnight(_ delivery: Delivery) throws -> Bool {
+        try jobs(of: delivery).contains { MidnightFault.midnight(after: delivery.cause.runAt, in: $0.timezone) != nil }
     }
 
     /// An empty webhook for each executor that has or had a job. It shows where that executor's webhooks go.
-    package var webhookTargets: [Delivery] {
+    package func webhookTargets() throws -> [Delivery] {
         let query = "SELECT \(StoredExecutor.columns) FROM executors WHERE id IN (SELECT executor_id FROM jobs)"
-        let executors = try? engine.store.access { db in try db.all(query, [], StoredExecutor.init) }
-        return (executors ?? []).filter { $0.type == .webhookURL }.map {
+        let executors = try engine.store.access { db in try db.all(query, [], StoredExecutor.init) }
+        return executors.filter { $0.type == .webhookURL }.map {
             WebhookCall(executor: $0, api: scheduler0).delivery(id: 0, body: .null)
         }
     }
@@ -74,11 +76,10 @@ extension World {
     /// order of outcomes, so call it only after the world has served its last request.
     package func writeHeldOutcomes() throws { try engine.recordCompleted(awaitingOthers: false) }
 
-    private func jobs(of delivery: Delivery) -> [StoredJob] {
+    private func jobs(of delivery: Delivery) throws -> [StoredJob] {
         let ids = delivery.cause.jobs.compactMap(\.intValue)
-        let jobs = try? engine.store.access { db in
+        return try engine.store.access { db in
             try ids.compactMap { try StoredJob.find($0, in: db, evenDeleted: true) }
         }
-        return jobs ?? []
     }
 }

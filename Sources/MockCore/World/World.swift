@@ -160,10 +160,13 @@ public final class World {
     /// Returns the response to a request that was waiting for this webhook's result.
     public func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> HTTPResponse {
         engine.clock.observe(wall)
-        do { return try webhook.finish(engine, result) } catch {
-            engine.failures.append("\(error)")
-            return ControlError.ours(error).response
-        }
+        do { return try webhook.finish(engine, result) } catch { return response(toInternalError: error) }
+    }
+
+    /// Logs an error of the mock itself, and returns a 500 that names it.
+    package func response(toInternalError error: any Error) -> HTTPResponse {
+        engine.failures.append("\(error)")
+        return ControlError.ours(error).response
     }
 
     /// Whether the world still waits for this delivery's outcome. After a reset it no longer does.

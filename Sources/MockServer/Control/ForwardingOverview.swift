@@ -4,9 +4,9 @@ import WireJSON
 
 /// `GET /forwarding`: where webhooks go in place of their executors' URLs, masked as in the logs.
 enum ForwardingOverview {
-    static func show(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+    static func show(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
         func masked(_ url: String) -> JSON { .string(SecretMask.shown(url: url)) }
-        let executors = turn.world.webhookTargets.filter(\.isForwarded).map { target -> JSON in
+        let executors = try turn.world.webhookTargets().filter(\.isForwarded).map { target -> JSON in
             ["id": target.cause.executorID.map(JSON.int) ?? .null, "url": masked(target.url)]
         }
         let base: JSON = turn.world.forwardingBase.map(masked) ?? .null

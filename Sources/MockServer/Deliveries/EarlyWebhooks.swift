@@ -54,7 +54,12 @@ final class EarlyWebhooks {
     }
 
     /// Call this when the world was opened or its data was replaced.
-    func reload(from world: World) { sent = world.earlyOutcomes.mapValues { succeeded in .logged(Task { succeeded }) } }
+    func reload(from world: World) {
+        do { sent = try world.earlyOutcomes().mapValues { succeeded in .logged(Task { succeeded }) } } catch {
+            sent = [:]
+            world.failures.append("database error; an early webhook may be sent again: \(error)")
+        }
+    }
 
     func replaces(_ delivery: Delivery) -> Bool { find(delivery) != nil }
 

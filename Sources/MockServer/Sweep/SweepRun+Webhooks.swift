@@ -28,11 +28,19 @@ struct SweptWebhooks {
 extension SweepRun {
     mutating func willSend(_ delivery: Delivery, as input: WorldInput, in world: ObservedWorld) {
         webhooks.pending[input.id] = delivery
-        if isSentEarly(delivery) { trace.chosenDelivery = Trace.ChosenDelivery(retryMax: world.retryMax(of: delivery)) }
+        if isSentEarly(delivery) {
+            trace.chosenDelivery = Trace.ChosenDelivery(retryMax: retryMax(of: delivery, in: world))
+        }
         guard !delivery.isCopy, delivery.cause.attempt == 1, !delivery.cause.jobs.isEmpty else { return }
         let isTraced = delivery.isForHandler && trace.handlerRuns.count < Trace.limit
         webhooks.latestRuns[delivery.cause.jobs] = isTraced ? trace.handlerRuns.count : nil
-        if isTraced { trace.handlerRuns.append(HandlerRun(isBeforeMidnight: world.isBeforeMidnight(delivery))) }
+        guard isTraced else { return }
+        let isBeforeMidnight = trace.notingError { try world.isBeforeMidnight(delivery) }
+        trace.handlerRuns.append(HandlerRun(isBeforeMidnight: isBeforeMidnight == true))
+    }
+
+    private mutating func retryMax(of delivery: Delivery, in world: ObservedWorld) -> Int64 {
+        trace.notingError { try world.retryMax(of: delivery) } ?? 0
     }
 
     mutating func didSend(_ input: WorldInput, _ delivered: Delivered) {
@@ -103,7 +111,7 @@ extension SweepRun {
         if webhooks.failed == nil, delivery.fault != nil {
             webhooks.failed = (delivery.cause.jobs, trace.stops.count)
             webhooks.hiddenRows.insert(completed.id)
-            trace.chosenDelivery = Trace.ChosenDelivery(retryMax: world.retryMax(of: delivery))
+            trace.chosenDelivery = Trace.ChosenDelivery(retryMax: retryMax(of: delivery, in: world))
         } else if let failed = webhooks.failed, failed.jobs == delivery.cause.jobs, delivery.cause.attempt > 1 {
             if failed.stops == trace.stops.count { trace.chosenDelivery?.wasRetriedAtOnce = true }
         }
@@ -119,7 +127,7 @@ extension SweepRun {
         if let error = response.error { run.errors.append(error) }
         let wasChanged = delivery.copies == .overlapping || stage.variant == .test(.newField)
         if wasChanged || !delivery.cause.faults.isEmpty { run.metInjectedFailure = true }
-        run.isExhausted = !run.wasAccepted && !webhooks.isRunByHand && run.attempts > world.retryMax(of: delivery)
+        run.isExhausted = !run.wasAccepted && !webhooks.isRunByHand && run.attempts > retryMax(of: delivery, in: world)
         trace.handlerRuns[index] = run
     }
 }

@@ -147,7 +147,9 @@ struct SweepRun {
             let lists = body["data"]?.objectValue?.members.compactMap(\.value.arrayValue) ?? []
             if response.status == 200, lists.contains(where: { !$0.isEmpty }) { trace.calls[index].hasRows = true }
             if !response.differences.isEmpty { trace.calls[index].quirks = response.differences.map(\.name) }
-            if trace.calls[index].isFromApplication, turn.world.dueWebhooks(after: response).first?.isForSink == false {
+            if trace.calls[index].isFromApplication,
+                trace.notingError(of: { try turn.world.dueWebhooks(after: response) })?.first?.isForSink == false
+            {
                 trace.calls[index].createsDueJob = true
             }
             return

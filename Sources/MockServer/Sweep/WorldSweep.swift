@@ -54,7 +54,9 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
         turn.world.endInjection()
         if ended.stage.variant != nil { recorder.append(.variant(""), in: turn.observed) }
         turn.world.injectQuirks([])
-        trace.failedSelfChecks = failedSelfChecks.withLock { $0 }
+        // So far, the trace has only the errors of the server's own reads.
+        turn.world.failures += trace.failedSelfChecks.map(\.message)
+        trace.failedSelfChecks += failedSelfChecks.withLock { $0 }
         trace.fixedQuirks = turn.world.fixedQuirks
         guard let index = ended.sessionIndex else { return trace }
         let announced = announcement.withLock { $0 }

@@ -46,7 +46,9 @@ final class ClockMoves {
         }
         if thenAwaitingDeliveries, response.status < 400 {
             await awaitDeliveries(ticket)
-            response = ControlResponse.json(world.clockOverview)
+            do { response = ControlResponse.json(try world.readClockOverview()) } catch {
+                response = world.response(toInternalError: error)
+            }
         }
         return response
     }

@@ -22,9 +22,9 @@ struct ObservedWorld {
 
     fileprivate func now(wall: Instant) -> Instant { world.now(wall: wall) }
 
-    func retryMax(of delivery: Delivery) -> Int64 { world.retryMax(of: delivery) }
+    func retryMax(of delivery: Delivery) throws -> Int64 { try world.retryMax(of: delivery) }
 
-    func isBeforeMidnight(_ delivery: Delivery) -> Bool { world.isBeforeMidnight(delivery) }
+    func isBeforeMidnight(_ delivery: Delivery) throws -> Bool { try world.isBeforeMidnight(delivery) }
 
     func checkpoint() throws -> Checkpoint { try Checkpoint(of: world) }
 

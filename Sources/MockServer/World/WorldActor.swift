@@ -54,12 +54,17 @@ actor WorldActor {
     func handle(_ request: APIRequest) async -> HTTPResponse {
         await moves.gate.pass()
         let input = begin(.api(request.call))
-        let response = await resolve(writes: request.call.method != "GET") {
+        var response = await resolve(writes: request.call.method != "GET") {
             $0.world.handle(request, wall: $0.wall)
         } afterTimeout: {
             world.giveUp(request.call, after: $0, wall: wall)
         }
-        if let early = world.earlyWebhook(before: response) { await earlyWebhooks.send(early, through: self) }
+        do {
+            if let early = try world.earlyWebhook(before: response) { await earlyWebhooks.send(early, through: self) }
+        } catch {
+            response = world.response(toInternalError: error)
+            logFailures()
+        }
         return hooks.finish(input, response, in: turn)
     }
 
@@ -294,9 +299,14 @@ actor WorldActor {
         if !differences.isEmpty { for each in hooks.observers { each.didMeet(differences) } }
         for run in world.takeFailedRuns() { for each in hooks.observers { each.didFail(run) } }
         for hint in world.takeHints() { for each in hooks.observers { each.didAdvise(hint) } }
-        for error in world.takeFailures() { for each in hooks.observers { each.didFailInternally(error) } }
+        logFailures()
         for each in hooks.observers { each.didChange(in: turn.observed) }
         if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }
+    }
+
+    /// Passes the internal errors that the world has collected to the observers.
+    func logFailures() {
+        for error in world.takeFailures() { for each in hooks.observers { each.didFailInternally(error) } }
     }
 
     /// Lets waiting requests try again, after a change outside the world.
@@ -305,6 +315,7 @@ actor WorldActor {
     /// Ends all waiting: long polls return at once, moves of the clock get `response`, and deliveries are cancelled.
     func stop(with response: HTTPResponse, isDeleted: Bool) {
         hooks.willStop(isDeleted: isDeleted, in: turn)
+        logFailures()
         moves.stop(with: response)
         polls.stop()
         alarm.cancel()

@@ -86,6 +86,7 @@ final class ServedWorld: Sendable {
         _ body: @Sendable (WorldTurn) throws -> Value, in actor: isolated WorldActor
     ) rethrows -> Value {
         actor.readClock()
+        defer { actor.logFailures() }
         return try body(actor.turn)
     }
 }

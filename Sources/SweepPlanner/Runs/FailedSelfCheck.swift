@@ -15,7 +15,20 @@ package struct FailedSelfCheck: Codable, Hashable, Sendable {
     }
 
     /// A sentence for the summary that says what was switched off, and why.
-    let message: String
+    package let message: String
     /// The kind of fact that the package can no longer observe, or nil if no verdict depends on the check.
     var lost: Observation?
+}
+
+extension Trace {
+    /// Reads a fact for this trace in a hook that cannot throw. An error is recorded as a failed self-check, which
+    /// the server logs. If it occurs in the passing run, the summary reports it too.
+    package mutating func notingError<Value>(of read: () throws -> Value) -> Value? {
+        do { return try read() } catch {
+            let check = FailedSelfCheck(
+                message: "The mock could not read its database, so results may be wrong: \(error)")
+            if !failedSelfChecks.contains(check) { failedSelfChecks.append(check) }
+            return nil
+        }
+    }
 }

@@ -13,7 +13,7 @@ enum ErrorHint: Equatable {
 extension Scheduler0 {
     func hint(_ advice: ErrorHint, _ call: HTTPRequest) -> String? {
         switch advice {
-        case .credential: credentialHint(call)
+        case .credential: engine.readForHint("the credentials") { db in try credentialHint(call, db) }
         case .accountHeader: "send the account's ID in the header X-Account-ID"
         case .unknownAccount:
             "there is no account \(call.header("X-Account-ID") ?? ""): X-Account-ID must be an account of this world"
@@ -29,9 +29,9 @@ extension Scheduler0 {
     }
 
     /// Hints end up in logs and reports, so only the default key is named.
-    private func workingKey() -> String {
-        let login = try? engine.store.access { db in try SeedLogin(api: self, db: db).json() }
-        guard let login, login["apiKey"]?.stringValue != nil else {
+    private func workingKey(_ db: Database) throws -> String {
+        let login = try SeedLogin(api: self, db: db).json()
+        guard login["apiKey"]?.stringValue != nil else {
             return "this world has no credential; add extends: quickstart to its seed"
         }
         let isDefault = login["apiKey"] == "api-key" && login["apiSecret"] == "api-secret"
@@ -39,7 +39,7 @@ extension Scheduler0 {
         return "\(key); a key from another world, or from before a reset, does not work"
     }
 
-    private func credentialHint(_ call: HTTPRequest) -> String {
+    private func credentialHint(_ call: HTTPRequest, _ db: Database) throws -> String {
         guard let key = call.header("X-API-Key") else {
             guard call.header("Authorization") != nil else {
                 return "send the headers X-API-Key and X-Secret-Key; the default seed has api-key and api-secret"
@@ -49,9 +49,8 @@ extension Scheduler0 {
                 : "the login does not match --username and --password"
         }
         guard let secret = call.header("X-Secret-Key") else { return "the header X-Secret-Key is missing" }
-        let found = try? engine.store.access { db in try credentials.find(key: key, db) }
-        guard let entry = found.flatMap(\.self) else {
-            return "unknown API key: \(workingKey())"
+        guard let entry = try credentials.find(key: key, db) else {
+            return "unknown API key: \(try workingKey(db))"
         }
         guard entry.matches(secret) else { return "the secret does not match this API key" }
         return "this API key belongs to account \(entry.credential.accountID), not to the account in X-Account-ID"
