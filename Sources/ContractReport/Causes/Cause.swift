@@ -18,7 +18,7 @@ package struct Cause: Sendable, Hashable {
 
 extension Finding {
     /// The cause of this finding alone, without those of the findings that are grouped with it.
-    var cause: Cause {
+    package var cause: Cause {
         if let summary { return Cause(id: summary.cause, place: operationID) }
         if let uncheckedAPI {
             // This keeps a finding that can fail the run from being grouped under one that cannot.

@@ -7,6 +7,12 @@ package struct StrictFailure: Sendable {
     /// The name of the test that failed.
     let source: String?
 
+    package init(kind: Finding.Kind, cause: String, source: String?) {
+        self.kind = kind.rawValue
+        self.cause = cause
+        self.source = source
+    }
+
     /// - Parameter json: The finding as a JSON report has it.
     package init(_ json: JSON) {
         kind = json["kind"]?.stringValue ?? ""

@@ -2,7 +2,7 @@ import OpenAPIContract
 
 /// Formats the parts of a finding as plain text, with secrets masked and control characters escaped. Renderers must add
 /// any escaping that their own format needs.
-struct FindingText {
+package struct FindingText {
     /// Bodies are truncated to this length, because more would not help a reader.
     static let excerptLimitBytes = 2_000
     /// The maximum length of a line. Terminals, log viewers and CI annotations truncate or wrap longer ones.
@@ -12,7 +12,7 @@ struct FindingText {
     /// The run's other responses, from which a gateway's blocking rule is inferred. With nil, none is inferred.
     let coverage: Coverage?
 
-    init(_ finding: Finding, in coverage: Coverage? = nil) {
+    package init(_ finding: Finding, in coverage: Coverage? = nil) {
         self.finding = finding
         self.coverage = coverage
     }
@@ -30,7 +30,7 @@ struct FindingText {
     }
 
     /// A one-sentence description of the cause, based on all its occurrences.
-    var sentence: String {
+    package var sentence: String {
         guard finding.deviation == nil else { return label }
         guard let fault = finding.fault else { return rule.map { "\($0): \(label)" } ?? label }
         return PlainText.short(GatewayText(fault, finding, coverage).sentence, Self.lineLimit)
@@ -49,7 +49,7 @@ struct FindingText {
     }
 
     /// What to do about it, where that is known.
-    var advice: String? {
+    package var advice: String? {
         if let api = finding.uncheckedAPI {
             return "This run checks another API. To check this one, pass --api \(api) to exec, or set "
                 + "SCHEDULER0_MOCK_API=\(api) for the tests."

@@ -57,7 +57,7 @@ package final class LiveReport: Sendable {
     func withdraw(_ finding: Finding) { state.withLock { $0?.withdraw(finding) } }
 
     func add(failures: [StrictMode.Failure]) {
-        state.withLock { $0?.add(strictFailures: failures.map { StrictFailure($0.finding.json) }) }
+        state.withLock { $0?.add(strictFailures: failures.map(\.finding.strictFailure)) }
     }
 
     /// An entry with a negative count takes back what an earlier one has added.

@@ -27,11 +27,12 @@ struct StrictMode: Sendable {
         let finding: TestFinding
 
         var json: JSON {
-            var fields: JSONObject = ["rule": .string(rule.rawValue), "name": .string(finding.name ?? "")]
-            for name in ["kind", "cause", "sentence", "advice", "source"] {
-                fields.append(name, .string(finding.json.shown(name)))
-            }
-            return .object(fields)
+            [
+                "rule": .string(rule.rawValue), "name": .string(finding.name ?? ""),
+                "kind": .string(finding.kind.rawValue), "cause": .string(finding.cause),
+                "sentence": .string(finding.sentence), "advice": .string(finding.advice ?? ""),
+                "source": .string(finding.source ?? ""),
+            ]
         }
     }
 
@@ -42,8 +43,8 @@ struct StrictMode: Sendable {
 
     /// The findings that the test has not accepted.
     func findings(in report: Report?) -> [TestFinding] {
-        guard let report, !report.findings.isEmpty else { return [] }
-        return (JSONReport(report).partial["findings"]?.arrayValue ?? []).map(TestFinding.init).filter { finding in
+        guard let report else { return [] }
+        return report.findings.map { TestFinding($0, in: report) }.filter { finding in
             !finding.isAccepted && finding.name.map(acceptedDifferences.contains) != true
         }
     }
@@ -51,7 +52,7 @@ struct StrictMode: Sendable {
     /// Returns nil if no rule forbids the finding, which is then a warning.
     func failure(for finding: TestFinding) -> Failure? {
         if finding.isUnchecked { return nil }
-        return rules.first { $0.kinds.contains { $0 == finding.kind } }.map { Failure(rule: $0, finding: finding) }
+        return rules.first { $0.kinds.contains(finding.kind) }.map { Failure(rule: $0, finding: finding) }
     }
 
     func failures(in report: Report?) -> [Failure] { rules.isEmpty ? [] : findings(in: report).compactMap(failure) }

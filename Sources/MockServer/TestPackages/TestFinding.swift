@@ -3,28 +3,46 @@ import WireJSON
 
 /// A finding in the report of a test's world.
 struct TestFinding: Sendable {
-    /// The finding as a JSON report has it.
-    let json: JSON
-
-    var kind: Finding.Kind? { Finding.Kind(rawValue: json.shown("kind")) }
-    var cause: String { json.shown("cause") }
-    var count: Int64 { json["count"]?.intValue ?? 1 }
-    var isAccepted: Bool { json.shown("severity") == Finding.Severity.accepted.rawValue }
+    let kind: Finding.Kind
+    let cause: String
+    let count: Int64
+    let sentence: String
+    let advice: String?
+    /// The name of the test that caused it.
+    let source: String?
+    let isAccepted: Bool
     /// Whether its request went to an API that the run does not check.
-    var isUnchecked: Bool { json["uncheckedApi"]?.stringValue != nil }
+    let isUnchecked: Bool
+    private let operationID: String?
+
+    init(_ finding: Finding, in report: Report) {
+        let text = FindingText(finding, in: report.coverage)
+        kind = finding.kind
+        cause = finding.cause.id
+        count = Int64(finding.count)
+        sentence = text.sentence
+        advice = text.advice
+        source = finding.source
+        isAccepted = finding.severity == .accepted
+        isUnchecked = finding.uncheckedAPI != nil
+        operationID = finding.operationID
+    }
+
     /// The name of its difference or hazard, if it is about one.
-    var name: String? { kind?.name(ofCause: cause) }
+    var name: String? { kind.name(ofCause: cause) }
+
+    var strictFailure: StrictFailure { StrictFailure(kind: kind, cause: cause, source: source) }
 
     /// A line of a failure message. The failure report has the advice for a difference, but not for a hazard.
-    var line: String { sentence(after: name) + (kind == .hazard ? advice : "") }
+    var line: String { sentence(after: name) + (kind == .hazard ? adviceSuffix : "") }
 
     /// What a package prints if the finding does not fail the test.
     var notice: JSON {
-        let text = sentence(after: name ?? json["operationId"]?.stringValue) + advice
+        let text = sentence(after: name ?? operationID) + adviceSuffix
         return ["cause": .string(cause), "text": .string(TestSummary.printable([text]))]
     }
 
-    private func sentence(after label: String?) -> String { (label.map { "\($0): " } ?? "") + json.shown("sentence") }
+    private func sentence(after label: String?) -> String { (label.map { "\($0): " } ?? "") + sentence }
 
-    private var advice: String { json["advice"]?.stringValue.map { ". \($0)" } ?? "" }
+    private var adviceSuffix: String { advice.map { ". \($0)" } ?? "" }
 }
