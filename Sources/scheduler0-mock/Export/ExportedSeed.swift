@@ -76,8 +76,8 @@ struct ExportedSeed: Sendable {
     private mutating func executor(_ row: JSON) -> JSONObject {
         var copy = copy(row, Self.executorFields)
         let name = "executor \(row.number("id"))"
-        if !["webhook_url", "cloud_function", "local"].contains(row.shown("type")) {
-            notes.append("\(name) has the unknown type '\(row.shown("type"))'; the copy is a webhook executor")
+        if !["webhook_url", "cloud_function", "local"].contains(row.line("type")) {
+            notes.append("\(name) has the unknown type '\(row.line("type"))'; the copy is a webhook executor")
             copy["type"] = "webhook_url"
         }
         if let url = row["cloudResourceUrl"]?.stringValue, !url.isEmpty { copy["cloudResourceUrl"] = .string(url) }
@@ -106,7 +106,7 @@ struct ExportedSeed: Sendable {
         guard let spec = copy["spec"]?.stringValue else { return copy }
         // The real server lists no last run. Without one, `--profile server` would repeat the job's first run at once.
         if !copy.keys.contains("lastExecutionDate"),
-            Instant(rfc3339: row.shown("startDate")) ?? .epoch < WallClock().now
+            Instant(rfc3339: row.line("startDate")) ?? .epoch < WallClock().now
         {
             copy["lastExecutionDate"] = copy["dateCreated"]
         }

@@ -35,34 +35,34 @@ struct AdvanceCommand: ParsableCommand {
         let client = try remote.connect()
         // The warning is also printed if the advance is rejected because no job has a next run.
         defer { client.warnOfQuota() }
-        let isFrozen = try client.call("GET", "clock")["mode"] == "frozen"
-        if !isFrozen || !client.pendingWebhooks.isEmpty {
+        let isFrozen = try client.clock().isFrozen
+        if try !isFrozen || !client.openWebhooks().pending.isEmpty {
             // The dry run rejects a wrong target while the clock is still untouched. It also waits for the webhooks of an
             // interrupted advance, which this one must not count.
             try client.callAndWait("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
         }
         if !isFrozen {
-            let now = try client.callAndWait("PUT", "clock", ["mode": "frozen"]).date("now")
+            let now = try Remote.Clock(from: client.callAndWait("PUT", "clock", ["mode": "frozen"])).now
             client.note("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.")
         }
         let result = try AdvanceResult(client, waitsForWorkers: waitForWorkers) {
-            try client.callAndWait("POST", "clock/advance", .object(target), showsClock: true)
+            try Remote.Advance(from: client.callAndWait("POST", "clock/advance", .object(target), showsClock: true))
         }
-        var json = result.json.objectValue ?? [:]
+        var json = result.response.fields
         json["continued"] = .int(result.continued)
         json["retrying"] = .int(result.retrying)
-        if !result.skipped.isEmpty { json["skipped"] = .array(result.skipped) }
+        if !result.skipped.isEmpty { json["skipped"] = .array(result.skipped.map(\.json)) }
         let table = RunTable(result: result)
-        let stopped = Self.lines(stopped: result.json.rows("stopped"))
+        let stopped = Self.lines(stopped: result.response.stopped)
         client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
     }
 
     /// On a terminal, many jobs with the same reason share a line.
-    private static func lines(stopped: [JSON]) -> [String] {
+    private static func lines(stopped: [Remote.StoppedJob]) -> [String] {
         guard Terminal.current != nil, stopped.count > 5 else {
-            return stopped.map { "Job \($0.shown("jobId")) has no next run: \($0.shown("reason"))." }
+            return stopped.map { "Job \($0.jobID) has no next run: \($0.reason)." }
         }
-        return Dictionary(grouping: stopped) { $0.shown("reason") }.sorted { $0.key < $1.key }.map { reason, jobs in
+        return Dictionary(grouping: stopped) { $0.reason }.sorted { $0.key < $1.key }.map { reason, jobs in
             "\(PlainText.count(jobs.count, "job has", "jobs have")) no next run: \(reason)."
         }
     }

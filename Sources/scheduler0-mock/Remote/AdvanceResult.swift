@@ -1,111 +1,111 @@
 import CivilTime
-import WireJSON
 
 /// The runs of one advance, by job. A run whose retries span several advances counts in each of them.
 struct AdvanceResult {
     struct Row {
-        let job: ListedJob
+        let id: Remote.JobID
+        let label: String
+        /// This is nil if the job no longer exists. A handler may delete jobs, and Flask-APScheduler removes a job after
+        /// its last run.
+        let job: ListedJob?
         /// The runs that ended during the advance.
         let finished: Int64
         let failed: Int64
         let reason: String?
 
-        var runs: Int64 { finished + (job.unfinishedRun == nil || job.isHeld ? 0 : 1) }
-        var hasTrouble: Bool { failed > 0 || job.isRetrying }
+        var runs: Int64 { finished + (job?.unfinishedRun == nil || job?.isHeld == true ? 0 : 1) }
+        var isRetrying: Bool { job?.isRetrying == true }
+        var hasTrouble: Bool { failed > 0 || isRetrying }
     }
 
     private typealias Count = (finished: Int64, failed: Int64)
 
-    /// The server's response.
-    let json: JSON
+    let response: Remote.Advance
     let rows: [Row]
     /// The number of runs that had begun before the advance.
     let continued: Int64
     /// The server's advice about the webhooks that failed during the advance.
     let hints: [String]
-    /// The rows of `GET failures` for the runs that this advance skipped.
-    let skipped: [JSON]
+    /// The runs that this advance skipped.
+    let skipped: [Remote.Failure]
 
-    var retrying: Int64 { Int64(rows.count(where: \.job.isRetrying)) }
-    var succeeded: Int64 { json.number("succeeded") + Int64(held.count { $0["state"] != "failed" }) }
-    var failed: Int64 { json.number("failed") + Int64(held.count { $0["state"] == "failed" }) }
+    var retrying: Int64 { Int64(rows.count(where: \.isRetrying)) }
+    var succeeded: Int64 { response.succeeded + Int64(held.count { !$0.hasFailed }) }
+    var failed: Int64 { response.failed + Int64(held.count(where: \.hasFailed)) }
     /// The outcomes that the server still holds, and so has not counted, because the advance was cut short.
-    private var held: [JSON] { rows.compactMap(\.job.held) }
+    private var held: [Remote.Run] { rows.compactMap { $0.job?.held } }
 
     /// Compares the history of the jobs before and after `advance`.
-    init(_ client: ControlClient, waitsForWorkers: Bool, advance: () throws -> JSON) throws {
-        let start = try client.call("GET", "clock").instant("now") ?? .epoch
+    init(_ client: ControlClient, waitsForWorkers: Bool, advance: () throws -> Remote.Advance) throws {
+        let start = try client.clock().now.instant
         let lastDelivery = try client.newestID(in: "deliveries")
-        let before = try client.jobList().rows("jobs").map { ListedJob($0) }
+        let before = try client.jobList().jobs.map { ListedJob($0) }
         let unfinished = before.compactMap(\.unfinishedRun)
         let from = unfinished.reduce(start, min) - Span(milliseconds: 1)
         // If the clock was set back, the history already has runs that are later than `start`.
-        let latest = before.compactMap { $0.last.instant("at") }.reduce(start, max)
+        let latest = before.compactMap { $0.last?.at.instant }.reduce(start, max)
         let earlier = try Self.counts(of: before, from: from, to: latest, client)
-        let earlierFailures = client.failures()
+        let earlierFailures = try client.failures()
 
         let response = try advance()
-        let failures = Self.added(to: earlierFailures, in: client.failures())
-        let after = try client.jobList().rows("jobs").map { ListedJob($0) }
-        let counts = try Self.counts(of: after, from: from, to: max(latest, response.instant("to") ?? start), client)
-        let causes = failures.filter { $0["state"] == "failed" }.map { ($0["jobId"] ?? .null, $0.shown("reason")) }
-        let path = "deliveries?outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)"
-        let webhooks = try client.call("GET", path).rows("deliveries")
-        hints = RunCommand.hints(of: webhooks)
+        let failures = try Self.added(to: earlierFailures, in: client.failures())
+        let after = try client.jobList().jobs.map { ListedJob($0) }
+        let counts = try Self.counts(of: after, from: from, to: max(latest, response.to.instant), client)
+        let causes = failures.filter { $0.state == "failed" }.map { ($0.jobID, $0.reason) }
+        let webhooks = try client.webhooks(
+            matching: "outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)")
         let reasons = try Self.failureReasons(of: after, webhooks: webhooks, waitsForWorkers, client)
             .merging(Dictionary(causes) { $1 }) { detailed, _ in detailed }
-        let open: JSON = response["cutShort"] == true ? client.openWebhooks : [:]
-        let deleted = Self.deletedJobs(Set(counts.keys).subtracting(after.map(\.id)), before: before)
-        rows = (after.map(\.json) + deleted).map { row -> Row in
-            let job = ListedJob(row, open: open)
-            let old: Count = earlier[job.id] ?? (0, 0)
-            var new: Count = counts[job.id] ?? (0, 0)
-            if job.isHeld { new.finished += 1 }
-            if job.held?["state"] == "failed" { new.failed += 1 }
+
+        func row(_ id: Remote.JobID, label: String, job: ListedJob?) -> Row {
+            let old: Count = earlier[id] ?? (0, 0)
+            var new: Count = counts[id] ?? (0, 0)
+            if let held = job?.held {
+                new.finished += 1
+                if held.hasFailed { new.failed += 1 }
+            }
             return Row(
-                job: job, finished: new.finished - old.finished, failed: new.failed - old.failed,
-                reason: reasons[job.id])
-        }.filter { $0.runs > 0 }
-        json = response
-        continued = Int64(unfinished.count)
-        skipped = failures.filter { $0["state"] == "skipped" }
-    }
-
-    /// Returns the rows of `GET failures` whose count has grown, each with the increase as its count.
-    private static func added(to before: [JSON], in after: [JSON]) -> [JSON] {
-        func key(_ row: JSON) -> [JSON?] { [row["jobId"], row["reason"]] }
-        let counts = Dictionary(before.map { (key($0), $0.number("count")) }) { $1 }
-        return after.compactMap { row -> JSON? in
-            let count = row.number("count") - counts[key(row), default: 0]
-            guard count > 0, var fields = row.objectValue else { return .none }
-            fields["count"] = .int(count)
-            return .object(fields)
+                id: id, label: label, job: job, finished: new.finished - old.finished, failed: new.failed - old.failed,
+                reason: reasons[id])
         }
+        let open = response.isCutShort ? try client.openWebhooks() : Remote.OpenWebhooks()
+        let existing = after.map { row($0.id, label: $0.label, job: ListedJob($0.row, open: open)) }
+        let labels = Dictionary(before.map { ($0.id, $0.label) }) { first, _ in first }
+        let deletedIDs = Set(counts.keys).subtracting(after.map(\.id)).sorted()
+        let deleted = deletedIDs.map { row($0, label: labels[$0] ?? "(deleted)", job: nil) }
+
+        self.response = response
+        rows = (existing + deleted).filter { $0.runs > 0 }
+        continued = Int64(unfinished.count)
+        hints = RunCommand.hints(of: webhooks)
+        skipped = failures.filter { $0.state == "skipped" }
     }
 
-    /// Builds rows for jobs that ran but no longer exist. A handler may delete jobs, and Flask-APScheduler removes a
-    /// job after its last run.
-    private static func deletedJobs(_ ids: Set<JSON>, before: [ListedJob]) -> [JSON] {
-        let labels = Dictionary(before.map { ($0.id, $0.label) }) { first, _ in first }
-        let sorted = ids.sorted { ($0.intValue ?? .max, $0.text) < ($1.intValue ?? .max, $1.text) }
-        return sorted.map { ["id": $0, "label": .string(labels[$0] ?? "(deleted)")] }
+    /// Returns the failures whose count has grown, each with the increase as its count.
+    private static func added(to before: [Remote.Failure], in after: [Remote.Failure]) -> [Remote.Failure] {
+        func key(_ failure: Remote.Failure) -> [String] { [failure.jobID.text, failure.reason] }
+        let counts = Dictionary(before.map { (key($0), $0.count) }) { $1 }
+        return after.compactMap { failure in
+            var added = failure
+            added.count -= counts[key(failure), default: 0]
+            return added.count > 0 ? added : nil
+        }
     }
 
     private static func counts(of jobs: [ListedJob], from: Instant, to: Instant, _ client: ControlClient) throws
-        -> [JSON: Count]
+        -> [Remote.JobID: Count]
     {
         let path = "timeline?from=\(from)&to=\(to)&step=\(Span.days(365).milliseconds)"
         // A server of an earlier release does not know `deleted`.
-        let timeline = try (try? client.call("GET", "\(path)&deleted=true")) ?? client.call("GET", path)
-        func sum(_ marks: [JSON]) -> Int64 { marks.reduce(0) { $0 + $1.number("runs") } }
-        var counts: [JSON: Count] = [:]
-        for lane in timeline.rows("lanes") {
-            let marks = lane.rows("marks").filter { $0.shown("state") != "planned" }
-            counts[lane["jobId"] ?? .null] = (sum(marks), sum(marks.filter { $0.shown("state") == "failed" }))
+        let timeline = try client.getIfSupported("\(path)&deleted=true") ?? client.call("GET", path)
+        func sum(_ marks: [Remote.TimelineMark]) -> Int64 { marks.compactMap(\.runs).reduce(0, +) }
+        var counts: [Remote.JobID: Count] = [:]
+        for lane in try timeline.required("lanes", as: [Remote.TimelineLane].self) {
+            counts[lane.jobID] = (sum(lane.pastMarks), sum(lane.marks.filter { $0.state == "failed" }))
         }
         // The history shows a run as failed from its first logged attempt on.
-        for job in jobs
-        where job.isRetrying && job.last["state"] == "failed" && job.last.instant("at") == job.unfinishedRun {
+        for job in jobs where job.isRetrying {
+            guard let last = job.last, last.hasFailed, last.at.instant == job.unfinishedRun else { continue }
             counts[job.id]?.finished -= 1
             counts[job.id]?.failed -= 1
         }
@@ -115,30 +115,28 @@ struct AdvanceResult {
     /// Returns the reason for each job's failure, by job ID. Unless the advance waits for workers, a local executor's
     /// run can fail only because the executor has no lease.
     private static func failureReasons(
-        of jobs: [ListedJob], webhooks: [JSON], _ waitsForWorkers: Bool, _ client: ControlClient
-    ) throws
-        -> [JSON: String]
-    {
-        let now = try client.call("GET", "clock").instant("now") ?? .epoch
-        var leases: [JSON?: String] = [:]
-        for executor in try client.call("GET", "local-executors").arrayValue ?? [] {
-            let name = "local executor \(executor.shown("id"))"
-            let expiry = executor.date("leaseExpiresAt")
+        of jobs: [ListedJob], webhooks: [Remote.Webhook], _ waitsForWorkers: Bool, _ client: ControlClient
+    ) throws -> [Remote.JobID: String] {
+        let now = try client.clock().now.instant
+        var leases: [Int64?: String] = [:]
+        for executor in try client.get("local-executors", as: [Remote.LocalExecutor].self) {
+            let name = "local executor \(executor.id)"
+            guard let expiry = executor.leaseExpiresAt else {
+                leases[executor.id] = "\(name) has no lease: it never pulled"
+                continue
+            }
             // A worker that is running may have renewed its lease since the advance.
-            let hasExpired = executor.instant("leaseExpiresAt") ?? now <= now
-            let when = hasExpired ? "at \(expiry)" : "between two pulls"
+            let when = expiry.instant <= now ? "at \(expiry)" : "between two pulls"
             let lease = "its lease expired \(when); if its worker is running, advance with --wait-for-workers"
             let cause = waitsForWorkers ? "it reported a failure, or nothing in time" : lease
-            leases[executor["id"]] = expiry.isEmpty ? "\(name) has no lease: it never pulled" : "\(name): \(cause)"
+            leases[executor.id] = "\(name): \(cause)"
         }
-        var reasons: [JSON: String] = [:]
-        for job in jobs { reasons[job.id] = leases[job.json["executorId"]] }
-        for row in webhooks {
-            let reason =
-                row["injected"] == true
-                ? "fault \(row.shown("fault")): \(row.shown("reason"))"
-                : "\(row.shown("url")): \(row.shown("reason"))\(row.faultSuffix)"
-            for job in row.rows("jobIds") { reasons[job] = reason }
+        var reasons: [Remote.JobID: String] = [:]
+        for job in jobs { reasons[job.id] = leases[job.row.executorID] }
+        for webhook in webhooks {
+            var reason = "\(webhook.url): \(webhook.reason)\(webhook.faultSuffix)"
+            if webhook.isInjected, let fault = webhook.fault { reason = "fault \(fault): \(webhook.reason)" }
+            for job in webhook.jobIDs { reasons[job] = reason }
         }
         return reasons
     }

@@ -25,26 +25,20 @@ struct ClockCommand: ParsableCommand {
         }
         let client = try remote.connect()
         let setting: JSON = ["mode": action == .real ? "real" : "frozen", "now": date.map(JSON.string) ?? .null]
-        let clock = try action == nil ? client.call("GET", "clock") : client.callAndWait("PUT", "clock", setting)
-        let next = clock.date("nextDue")
+        let clock = try action == nil ? client.clock() : Remote.Clock(from: client.callAndWait("PUT", "clock", setting))
+        let next = clock.nextDue.map { "Next run: \($0)" } ?? "No run is planned."
         try client.print(
-            clock,
-            or: [Self.line(clock), next.isEmpty ? "No run is planned." : "Next run: \(next)"]
-                + Self.note(onJobs: client.call("GET", "jobs").rows("jobs"), aheadOf: clock))
+            clock.json,
+            or: [Self.line(clock), next]
+                + Self.note(onJobs: client.get("jobs", as: Remote.JobList.self).jobs, aheadOf: clock))
         client.warnOfQuota()
     }
 
-    static func line(_ clock: JSON) -> String { "Clock: \(description(clock))" }
-
-    static func description(_ clock: JSON) -> String {
-        let rate = clock["mode"] == "ticking" ? " at \(clock.number("rate"))x" : ""
-        return "\(clock.date("now")) (\(clock.shown("mode"))\(rate))"
-    }
+    static func line(_ clock: Remote.Clock) -> String { "Clock: \(clock)" }
 
     /// Explains next runs that are far away because the clock was set back.
-    static func note(onJobs jobs: [JSON], aheadOf clock: JSON) -> [String] {
-        let now = clock.instant("now") ?? .epoch
-        let ahead = jobs.compactMap { $0["last"]?.instant("at") }.filter { $0 > now }
+    static func note(onJobs jobs: [Remote.Job], aheadOf clock: Remote.Clock) -> [String] {
+        let ahead = jobs.compactMap { $0.last?.at.instant }.filter { $0 > clock.now.instant }
         guard let latest = ahead.max() else { return [] }
         return [
             "\(PlainText.count(ahead.count, "job", "jobs")) already ran up to \(latest) before the clock was set back. "

@@ -24,9 +24,9 @@ struct EventReader {
 
     /// Returns when the server ends the stream. A later call continues where this one stopped.
     mutating func follow(
-        _ client: ControlClient, whenConnected: () -> Void, each: (Kind, JSON) throws -> Void
+        _ client: ControlClient, whenConnected: () -> Void, each: (Kind, ResponseField) throws -> Void
     ) throws {
-        let path = "events?since=\(lastEvent)" + (client.isOlderServer ? "" : "&rows=true")
+        let path = try "events?since=\(lastEvent)" + (client.isOlderServer() ? "" : "&rows=true")
         let (chunks, sender) = AsyncThrowingStream<[UInt8], any Error>.makeStream()
         let request = Task {
             do {
@@ -54,13 +54,18 @@ struct EventReader {
             }
             guard !isConnected else { continue }
             whenConnected()
-            for row in client.pendingWebhooks { try each(.pending, row) }
+            for webhook in try client.openWebhooks().pending {
+                try each(.pending, ResponseField(json: webhook.json, source: "a pending webhook"))
+            }
             isConnected = true
         }
     }
 
-    private mutating func entries(ofEvent fields: [String: String], _ client: ControlClient) throws -> [(Kind, JSON)] {
-        guard let id = Int64(fields["id"] ?? ""), let data = try? JSON.parse(fields["data"] ?? "") else { return [] }
+    private mutating func entries(ofEvent fields: [String: String], _ client: ControlClient) throws -> [(
+        Kind, ResponseField
+    )] {
+        guard let id = Int64(fields["id"] ?? ""), let text = fields["data"] else { return [] }
+        guard let data = try? JSON.parse(text) else { throw client.notAMock }
         if fields["event"] == "missed" {
             if data["firstId"] != stream { (stream, newestRows, readFromLogs) = (data["firstId"], [:], [:]) }
             let entries = try catchUp(client)
@@ -69,28 +74,32 @@ struct EventReader {
         }
         lastEvent = id
         guard let kind = Self.kinds[fields["event"] ?? ""] else { return [] }
-        guard let row = data["row"] else { return try catchUp(client) }
-        newestRows[kind] = max(row.number("id"), newestRows[kind, default: 0])
-        return row.number("id") > readFromLogs[kind, default: -1] ? [(kind, row)] : []
+        guard let json = data["row"] else { return try catchUp(client) }
+        let row = ResponseField(json: json, source: "a \(kind.rawValue) event")
+        guard Self.logs.contains(where: { $0.kind == kind }) else { return [(kind, row)] }
+        let rowID = try Remote.LogRow(from: row).id
+        newestRows[kind] = max(rowID, newestRows[kind, default: 0])
+        return rowID > readFromLogs[kind, default: -1] ? [(kind, row)] : []
     }
 
-    private mutating func catchUp(_ client: ControlClient) throws -> [(Kind, JSON)] {
+    private mutating func catchUp(_ client: ControlClient) throws -> [(Kind, ResponseField)] {
         guard !skipsPast else {
             for log in Self.logs { newestRows[log.kind] = try client.newestID(in: log.name) }
             skipsPast = false
             return []
         }
-        var entries: [(Kind, JSON)] = []
+        var entries: [(kind: Kind, row: Remote.LogRow)] = []
         for (name, kind) in Self.logs {
             let last = newestRows[kind, default: 0]
-            let rows = try client.call("GET", "\(name)?since=\(last)&limit=\(ControlClient.mostRows)").rows(name)
-            if let first = rows.first?.number("id"), first > last + 1 {
+            let rows = try client.call("GET", "\(name)?since=\(last)&limit=\(ControlClient.mostRows)")
+                .required(name, as: [Remote.LogRow].self)
+            if let first = rows.first?.id, first > last + 1 {
                 client.note("\(first - last - 1) \(name) left the log before they could be printed.")
             }
-            newestRows[kind] = rows.last?.number("id") ?? last
+            newestRows[kind] = rows.last?.id ?? last
             readFromLogs[kind] = newestRows[kind]
             entries += rows.map { (kind, $0) }
         }
-        return entries.sorted { $0.1.instant("at") ?? .epoch < $1.1.instant("at") ?? .epoch }
+        return entries.sorted { $0.row.at.instant < $1.row.at.instant }.map { ($0.kind, $0.row.field) }
     }
 }

@@ -37,11 +37,9 @@ struct FaultsOn: ParsableCommand {
         }
         if !filter.isEmpty { try Self.set("where", to: .object(filter), in: &body) }
         let client = try remote.connect()
-        let fault = try client.call("PUT", "faults/\(PercentEncoding.segment(name))", .object(body))
-        try client.print(fault, or: FaultsOff.lines(client.call("GET", "faults")))
-        if let span = fault["for"]?.stringValue.flatMap(Span.init(iso8601:)),
-            try client.call("GET", "clock")["mode"] == "frozen"
-        {
+        let fault = try Remote.Fault(from: client.call("PUT", "faults/\(PercentEncoding.segment(name))", .object(body)))
+        try client.print(fault.json, or: FaultsOff.lines(client.faults()))
+        if let span = fault.duration.flatMap(Span.init(iso8601:)), try client.clock().isFrozen {
             let seconds = "\(span.milliseconds / 1000 + (span.milliseconds % 1000).signum())s"
             client.note(
                 "The fault lasts \(seconds) of world time, and the clock is frozen. "
@@ -68,21 +66,12 @@ struct FaultsOff: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         try client.call("DELETE", name.map { "faults/\(PercentEncoding.segment($0))" } ?? "faults")
-        let list = try client.call("GET", "faults")
-        client.print(list, or: Self.lines(list))
+        let list = try client.faults()
+        client.print(list.json, or: Self.lines(list))
     }
 
-    fileprivate static func lines(_ list: JSON) -> [String] {
-        let lines = descriptions(list).map { "Fault on: \($0)" }
+    fileprivate static func lines(_ list: Remote.FaultList) -> [String] {
+        let lines = list.descriptions.map { "Fault on: \($0)" }
         return lines.isEmpty ? ["No fault is on."] : lines
-    }
-
-    /// The name and parameters of each fault that can still apply.
-    static func descriptions(_ list: JSON) -> [String] {
-        let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]
-        return list.rows("faults").filter { $0["left"] != 0 }.map { fault in
-            let keys = (fault.objectValue?.keys ?? []).filter { !bookkeeping.contains($0) && !fault.shown($0).isEmpty }
-            return fault.shown("name") + keys.map { " \($0)=\(fault.shown($0))" }.joined()
-        }
     }
 }

@@ -5,124 +5,113 @@ import WireJSON
 
 /// What `jobs ID` prints.
 struct JobDescription {
-    private typealias Section = (heading: String, lines: [String])
+    /// Lines that are nil or empty are left out, and so is a section without lines.
+    private typealias Section = (heading: String, lines: [String?])
 
     private static let runCount = 3
     private static let bodyCharacters = 200
 
     private let job: ListedJob
-    private let executor: JSON
+    private let executor: Remote.Executor?
     private let forwardedURL: String?
-    private let nextRuns: [JSON]
+    private let nextRuns: [Remote.Time]
     /// Both `lastRuns` and `webhooks` are ordered newest first.
-    private var lastRuns: [JSON] = []
-    private let webhooks: [JSON]
+    private var lastRuns: [Remote.Run] = []
+    private let webhooks: [Remote.Webhook]
     /// The runs that failed or were skipped without a webhook, by cause.
-    private let failures: [JSON]
+    private let failures: [Remote.Failure]
 
     init(_ job: ListedJob, _ client: ControlClient) throws {
         self.job = job
-        let id = PercentEncoding.segment(job.id.stringValue ?? job.id.text)
+        let id = PercentEncoding.segment(job.id.text)
         let resources = try client.call("GET", "resources?limit=\(ControlClient.mostRows)")
-        let executors = resources["executors"]?.rows("rows") ?? []
-        executor = executors.first { $0["id"] == job.json["executorId"] } ?? .null
-        forwardedURL = client.forwardedURL(of: job.json)
-        nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").rows("next")
-        let logged = try client.call("GET", "deliveries?job=\(id)&limit=\(Self.runCount)").rows("deliveries")
-        webhooks = try logged.reversed().map { try client.call("GET", "deliveries/\($0.number("id"))") }
-        failures = client.failures(matching: "?job=\(id)").suffix(Self.runCount).reversed()
+        let executors = try resources.required("executors", as: Remote.ExecutorList.self).rows
+        executor = executors.first { $0.id == job.row.executorID }
+        forwardedURL = try client.forwardedURL(ofExecutor: job.row.executorID)
+        nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").required("next")
+        let logged = try client.webhooks(matching: "job=\(id)&limit=\(Self.runCount)")
+        webhooks = try logged.reversed().map { try client.webhook($0.id) }
+        failures = try client.failures(matching: "?job=\(id)").suffix(Self.runCount).reversed()
         // The delivery log is empty after a restart, and not every run sends a webhook.
-        guard let last = job.last.instant("at") else { return }
-        let timeline = try client.call("GET", "timeline?jobs=\(id)&from=\(last - Span.days(90))&to=\(last)&step=1000")
-        let marks = timeline.rows("lanes").flatMap { $0.rows("marks") }.filter { $0["state"] != "planned" }
-        var runs = marks.map { mark -> JSON in ["at": mark["until"] ?? .null, "state": mark["state"] ?? .null] }
-        if job.isHeld { runs = runs.filter { $0.instant("at") != last } + [job.last] }
-        lastRuns = runs.isEmpty ? [job.last] : Array(runs.reversed().prefix(Self.runCount))
+        guard let last = job.last else { return }
+        let end = last.at.instant
+        let timeline = try client.call("GET", "timeline?jobs=\(id)&from=\(end - Span.days(90))&to=\(end)&step=1000")
+        let lanes = try timeline.required("lanes", as: [Remote.TimelineLane].self)
+        var runs = lanes.flatMap(\.pastMarks).map(Remote.Run.init(lastOf:))
+        if job.isHeld { runs = runs.filter { $0.at.instant != end } + [last] }
+        lastRuns = runs.isEmpty ? [last] : Array(runs.reversed().prefix(Self.runCount))
     }
 
     var json: JSON {
         [
-            "job": job.json, "executor": executor, "pending": job.pending ?? .null, "nextRuns": .array(nextRuns),
-            "lastRuns": .array(lastRuns), "webhooks": .array(webhooks), "failures": .array(failures),
+            "job": job.row.json, "executor": executor?.json ?? .null, "pending": job.pending?.json ?? .null,
+            "nextRuns": .array(nextRuns.map { .string($0.text) }), "lastRuns": .array(lastRuns.map(\.json)),
+            "webhooks": .array(webhooks.map(\.json)), "failures": .array(failures.map(\.json)),
             "forwardedTo": forwardedURL.map(JSON.string) ?? .null,
         ]
     }
 
     var lines: [String] {
-        let row = job.json
-        let next = nextRuns.map { JSON.object(["at": $0]).date("at") }
-        let last = lastRuns.map { "\($0.date("at"))  \(ListedJob.outcome(of: $0))" }
-        var sections: [Section] = [("Job", [row.shown("id")]), ("Status", [status])] + definition
+        let next = nextRuns.map(\.description)
+        let last = lastRuns.map { "\($0.at)  \($0.outcome)" }
+        var sections: [Section] = [("Job", [job.id.description]), ("Status", [status])] + definition
         sections.append(("Next runs", next.isEmpty ? [job.noNextRun ?? "none"] : next))
         sections.append(("Last runs", last.isEmpty ? ["never"] : last))
-        sections += failures.map { ($0["state"] == "skipped" ? "Skipped" : "Failed", [Self.line(ofFailure: $0)]) }
-        sections += webhooks.map { ("Webhook \($0.shown("id"))", Self.lines(ofWebhook: $0)) }
-        return Table(rows: sections.flatMap { Table.rows($0.heading, $0.lines.filter { !$0.isEmpty }) }).lines()
+        for failure in failures {
+            let line = "\(failure.last)  \(failure.maskedReason)\(failure.countSuffix)"
+            sections.append((failure.state == "skipped" ? "Skipped" : "Failed", [line]))
+        }
+        sections += webhooks.map { ("Webhook \($0.id)", Self.lines(of: $0)) }
+        return Table(
+            rows: sections.flatMap { Table.rows($0.heading, $0.lines.compactMap(\.self).filter { !$0.isEmpty }) }
+        ).lines()
     }
 
     /// When the job runs, and what it does then.
     private var definition: [Section] {
-        let row = job.json
-        let retries = row.number("retryMax")
-        let schedule = "\(row.shown("words")) (\(row.shown("timezone")))"
-        if let details = row["details"], let headings = details.objectValue?.keys {
-            let common: [Section] = [("Name", [row.masked("data")]), ("Schedule", [schedule])]
-            return common + headings.map { ($0, [details.masked($0)]) }
+        let row = job.row
+        let schedule = "\(row.schedule) (\(row.timezone))"
+        if let details = row.details {
+            let common: [Section] = [("Name", [row.data.masked]), ("Schedule", [schedule])]
+            return common + details.rows.map { ($0.heading, [$0.value?.masked]) }
         }
         return [
-            ("Data", row.maskedLines("data")), ("Schedule", [schedule, row.shown("spec")]),
-            ("From", [row.date("startDate")]), ("Until", [row.date("endDate")]), ("Project", [row.shown("projectId")]),
-            ("Executor", executorLines), ("Retries", [retries > 0 ? "up to \(retries)" : "none"]),
+            ("Data", SecretMask.shown(text: row.data.raw).escapedLines), ("Schedule", [schedule, row.spec]),
+            ("From", [row.startDate?.description]), ("Until", [row.endDate?.description]),
+            ("Project", [row.projectID?.description]), ("Executor", executorLines),
+            ("Retries", [row.retryMax > 0 ? "up to \(row.retryMax)" : "none"]),
         ]
-    }
-
-    private static func line(ofFailure row: JSON) -> String {
-        let times = row.number("count") > 1 ? " (\(row.number("count")) times)" : ""
-        return "\(row.date("last"))  \(row.masked("reason"))\(times)"
     }
 
     private var status: String {
         let stored = job.status
         if let pending = job.pending {
-            return "\(stored); being handled by \(pending.shown("url")) for \(pending.waitingTime)"
+            return "\(stored); being handled by \(pending.url) for \(pending.waitingTime)"
         }
         if job.isRunning { return "\(stored); running" }
         if job.isHeld { return "\(stored); waiting for the other webhooks of this instant" }
         return job.isRetrying ? "\(stored); waiting for a retry" : stored
     }
 
-    private var executorLines: [String] {
-        guard let id = job.json["executorId"]?.intValue else { return ["none"] }
-        let target =
-            switch executor.shown("type") {
-            case "webhook_url": "\(executor.shown("webhookMethod")) \(executor.masked("webhookUrl"))"
-            case "local": "local: \(executor.masked("command"))"
-            default: executor.masked("cloudResourceUrl")
+    private var executorLines: [String?] {
+        guard let id = job.row.executorID else { return ["none"] }
+        let target: String? =
+            switch executor?.type {
+            case "webhook_url": "\(executor?.webhookMethod ?? "") \(executor?.webhookURL?.masked ?? "")"
+            case "local": "local: \(executor?.command?.masked ?? "")"
+            default: executor?.cloudResourceURL?.masked
             }
-        let forwarding = forwardedURL.map { "forwarded to \(SecretMask.shown(url: $0))" } ?? ""
-        return ["\(id) (\(job.json.shown("executor")))", target, forwarding]
+        let forwarding = forwardedURL.map { "forwarded to \(SecretMask.shown(url: $0))" }
+        return ["\(id) (\(job.row.executorName ?? ""))", target, forwarding]
     }
 
-    private static func lines(ofWebhook row: JSON) -> [String] {
-        let result =
-            row.shown("status").isEmpty
-            ? row.shown("reason") : "\(row.shown("status")) in \(row.shown("milliseconds")) ms"
-        let attempt = row.number("attempt") > 1 ? ", attempt \(row.number("attempt"))" : ""
-        let body = row["answer"]?["body"] ?? .null
+    private static func lines(of webhook: Remote.Webhook) -> [String] {
+        let result = webhook.status.map { "\($0) in \(webhook.duration)" } ?? webhook.reason
+        let attempt = webhook.attempt > 1 ? ", attempt \(webhook.attempt)" : ""
+        let body = webhook.response?.body ?? .null
         let text = body.isNull ? "" : body.stringValue ?? body.text
-        return ["\(row.date("at"))  \(result)\(attempt)\(row.faultSuffix)"]
+        return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)"]
             + PlainText.short(text, bodyCharacters).escapedLines
-    }
-}
-
-extension JSON {
-    /// Masks a field before its lines are joined, because a line break may be what marks a secret.
-    fileprivate func masked(_ field: String) -> String {
-        PlainText.oneLine(SecretMask.shown(text: self[field]?.stringValue ?? ""))
-    }
-
-    fileprivate func maskedLines(_ field: String) -> [String] {
-        SecretMask.shown(text: self[field]?.stringValue ?? "").escapedLines
     }
 }
 

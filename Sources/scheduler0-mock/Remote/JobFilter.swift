@@ -1,4 +1,5 @@
 import ArgumentParser
+import ContractReport
 import WireJSON
 
 /// The options of `jobs` that select jobs. A job must match all that are given.
@@ -25,9 +26,9 @@ struct JobFilter: ParsableArguments {
     private func hasOutcome(_ job: ListedJob) -> Bool {
         switch outcome {
         case nil: true
-        case .success: ["success", "retried"].contains(job.last.shown("state"))
-        case .failed: job.last["state"] == "failed"
-        case .never: job.last.isNull
+        case .success: ["success", "retried"].contains(job.last?.state)
+        case .failed: job.last?.hasFailed == true
+        case .never: job.last == nil
         }
     }
 
@@ -42,9 +43,11 @@ struct JobFilter: ParsableArguments {
 
     private func hasWords(_ job: ListedJob) -> Bool {
         guard let search else { return true }
-        var texts = ["id", "data", "spec", "words", "timezone", "executor"].map(job.json.shown)
+        let row = job.row
+        var texts = [row.id.description, PlainText.oneLine(row.data.raw), row.spec, row.schedule, row.timezone]
+        if let executor = row.executorName { texts.append(executor) }
         // Many encoders escape non-ASCII characters, but users type them unescaped, so search that form too.
-        if let data = try? JSON.parse(job.json["data"]?.stringValue ?? "") {
+        if let data = try? JSON.parse(row.data.raw) {
             texts.append(String(decoding: data.serialized(escapingHTML: false), as: UTF8.self))
         }
         let text = texts.joined(separator: " ").lowercased()

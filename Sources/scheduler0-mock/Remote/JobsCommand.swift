@@ -23,11 +23,11 @@ struct JobsCommand: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         let list = try client.jobList()
-        let open = client.openWebhooks
-        let jobs = list.rows("jobs").map { ListedJob($0, open: open) }.filter(filter.matches)
+        let open = try client.openWebhooks()
+        let jobs = list.jobs.map { ListedJob($0, open: open) }.filter(filter.matches)
         if let id {
-            guard let job = jobs.first(where: { ($0.id.stringValue ?? $0.id.text) == id }) else {
-                let meant = jobs.compactMap(\.id.stringValue).first { $0.drop { $0 != ":" }.dropFirst() == id }
+            guard let job = jobs.first(where: { $0.id.text == id }) else {
+                let meant = jobs.compactMap(\.id.json.stringValue).first { $0.drop { $0 != ":" }.dropFirst() == id }
                 let advice = meant.map { "did you mean \($0)?" }
                 throw CommandFailure.cannotStart(
                     "there is no job \(id); \(advice ?? "'scheduler0-mock jobs' lists them, and --search finds text")")
@@ -35,19 +35,20 @@ struct JobsCommand: ParsableCommand {
             let description = try JobDescription(job, client)
             client.print(description.json, or: description.lines)
         } else {
-            let total = list.number("total")
-            var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.json))]
-            for name in ["pending", "held"] where !open.rows(name).isEmpty { json[name] = open[name] }
-            try client.print(.object(json), or: lines(jobs, of: total, clock: client.call("GET", "clock")))
+            let total = list.total
+            var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.row.json))]
+            if !open.pending.isEmpty { json["pending"] = .array(open.pending.map(\.json)) }
+            if !open.held.isEmpty { json["held"] = .array(open.held.map(\.json)) }
+            try client.print(.object(json), or: lines(jobs, of: total, clock: client.clock()))
         }
         client.warnOfQuota()
     }
 
-    private func lines(_ jobs: [ListedJob], of total: Int64, clock: JSON) -> [String] {
+    private func lines(_ jobs: [ListedJob], of total: Int64, clock: Remote.Clock) -> [String] {
         guard !jobs.isEmpty else { return [total == 0 ? "No jobs." : "No job matches."] }
         let isTerminal = Terminal.current != nil
         let isLong = jobs.count > Terminal.mostRows
-        let now = clock.instant("now") ?? .epoch
+        let now = clock.now.instant
         var table = Table(header: ["ID", "DATA", "SCHEDULE", "NEXT RUN", "LAST RUN"])
         table.rows += jobs.map { isTerminal ? $0.terminalCells(now: now, isOneLine: isLong) : $0.pipedCells }
         var notes: [String] = []
@@ -58,13 +59,13 @@ struct JobsCommand: ParsableCommand {
             notes += [Self.totals(jobs), "Filter with --outcome, --status or --search; 'jobs ID' describes one."]
         }
         if isTerminal { notes.append(ClockCommand.line(clock)) }
-        notes += ClockCommand.note(onJobs: jobs.map(\.json), aheadOf: clock)
+        notes += ClockCommand.note(onJobs: jobs.map(\.row), aheadOf: clock)
         return table.lines() + notes.flatMap(Terminal.fitted)
     }
 
     private static func totals(_ jobs: [ListedJob]) -> String {
         let counts: KeyValuePairs<String, Int> = [
-            "jobs": jobs.count, "failed": jobs.count(where: { $0.last["state"] == "failed" }),
+            "jobs": jobs.count, "failed": jobs.count(where: { $0.last?.hasFailed == true }),
             "running": jobs.count(where: \.isRunning), "retrying": jobs.count(where: \.isRetrying),
             "inactive": jobs.count(where: { $0.status == "inactive" }),
         ]

@@ -30,9 +30,9 @@ struct JobTarget: ParsableArguments {
 
     fileprivate func setStatus(_ status: JSON) throws {
         let client = try remote.connect()
-        let row = try client.call("PUT", "jobs/\(PercentEncoding.segment(job))", ["status": status])
-        var line = "Job \(row.shown("id")) is \(ListedJob(row).status)."
-        if status == "active" { line += " Next run: \(ListedJob(row).noNextRun ?? row.date("next"))" }
-        client.print(row, or: Terminal.fitted(line))
+        let row = try Remote.Job(from: client.call("PUT", "jobs/\(PercentEncoding.segment(job))", ["status": status]))
+        var line = "Job \(row.id) is \(ListedJob(row).status)."
+        if status == "active" { line += " Next run: \(ListedJob(row).noNextRun ?? row.next?.description ?? "")" }
+        client.print(row.json, or: Terminal.fitted(line))
     }
 }

@@ -16,20 +16,20 @@ struct QuotaCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let before = try client.call("GET", "quota")
+        let before = try client.get("quota", as: Remote.Quota.self)
         if let quota = runs?.quota { try client.call("PUT", "settings", ["executionQuota": quota.json]) }
-        let after = try client.call("GET", "quota")
-        let restarted = Int(before.number("stoppedJobs") - after.number("stoppedJobs"))
+        let after = try client.get("quota", as: Remote.Quota.self)
+        let restarted = Int(before.stoppedJobs - after.stoppedJobs)
         let note = restarted > 0 ? ["Restarted \(PlainText.count(restarted, "job", "jobs"))."] : []
-        client.print(after, or: Self.lines(after).map { "Quota: \($0)" } + note)
+        client.print(after.json, or: Self.lines(after).map { "Quota: \($0)" } + note)
         client.warnOfQuota()
     }
 
-    static func lines(_ quota: JSON) -> [String] {
-        guard quota["executionQuota"] != "unlimited" else { return ["unlimited"] }
-        let lines = quota.rows("accounts").map { account in
-            let runs = PlainText.count(Int(account.number("remaining")), "run", "runs")
-            return "account \(account.shown("accountId")) has \(runs) left"
+    static func lines(_ quota: Remote.Quota) -> [String] {
+        guard !quota.isUnlimited else { return ["unlimited"] }
+        let lines = quota.accounts.map { account in
+            let runs = account.remaining.map { PlainText.count(Int($0), "run", "runs") } ?? "unlimited runs"
+            return "account \(account.accountID) has \(runs) left"
         }
         return lines.isEmpty ? ["no account has one"] : lines
     }
@@ -38,7 +38,13 @@ struct QuotaCommand: ParsableCommand {
 extension ControlClient {
     /// Says on standard error if the quota has stopped jobs. A server of an earlier release does not report that.
     func warnOfQuota() {
-        guard let message = (try? call("GET", "quota"))?.shown("message"), !message.isEmpty else { return }
-        note("\(message) 'scheduler0-mock quota unlimited' lifts it and restarts them.")
+        do {
+            guard let message = try getIfSupported("quota").map(Remote.Quota.init(from:))?.message else { return }
+            note("\(message) 'scheduler0-mock quota unlimited' lifts it and restarts them.")
+        } catch CommandFailure.noServer {
+            // The server has stopped during the command, so its quota no longer matters.
+        } catch {
+            note("The quota could not be checked: \((error as? CommandFailure)?.message ?? "\(error)")")
+        }
     }
 }

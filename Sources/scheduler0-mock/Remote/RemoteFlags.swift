@@ -37,12 +37,14 @@ struct RemoteFlags: ParsableArguments {
             url: parts[0], token: try environment.value(adminToken, "admin-token"),
             printsJSON: try environment.isSet(json, "json"))
         client.skipsTLS = try waitFor { [http = client.http] in await http.isLocalMockWithTLS(base) }
-        guard let worlds = try client.call("GET", "worlds")["worlds"]?.arrayValue else { throw client.notAMock }
+        let list = try client.call("GET", "worlds")
+        guard list.json["worlds"]?.arrayValue != nil else { throw client.notAMock }
+        let worlds = try list.required("worlds", as: [Remote.World].self)
         let segment = try environment.value(world, "world").map(PercentEncoding.segment) ?? parts.dropFirst().first
         guard let segment, segment != "default" else { return client }
         client.url += "/worlds/\(segment)"
         let name = PercentEncoding.decoded(segment[...])
-        if !worlds.contains(where: { $0.shown("name") == name }) {
+        if !worlds.contains(where: { $0.name == name }) {
             if let refusal { throw CommandFailure.cannotStart("the world '\(name)' does not exist; \(refusal)") }
             try client.call("GET", "clock")
             Standard.error.write("World '\(name)' did not exist; created it from the seed.\n")

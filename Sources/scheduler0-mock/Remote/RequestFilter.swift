@@ -1,6 +1,5 @@
 import ArgumentParser
 import Scheduler0MockUserInput
-import WireJSON
 
 /// The options of `tail` that select requests. Each is repeatable; a request must match one value of each.
 struct RequestFilter: ParsableArguments {
@@ -24,11 +23,11 @@ struct RequestFilter: ParsableArguments {
         }
     }
 
-    func matches(_ request: JSON) -> Bool {
-        let code = request.shown("status")
-        let target = request.shown("path")
+    func matches(_ request: Remote.Request) -> Bool {
+        let code = request.status?.description ?? ""
+        let target = request.path
         let targets = [target, String(target.trimmingPrefix(BaseURL.apiPrefix))]
-        return (method.isEmpty || method.contains { $0.uppercased() == request.shown("method") })
+        return (method.isEmpty || method.contains { $0.uppercased() == request.method })
             && (status.isEmpty || status.contains { [code, "\(code.prefix(1))xx"].contains($0.lowercased()) })
             && (path.isEmpty || path.contains { pattern in targets.contains { Self.path($0, isAtOrBelow: pattern) } })
     }

@@ -17,12 +17,12 @@ struct ResendCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let id = try client.callAndWait("POST", "deliveries/\(webhook)/send").number("id")
-        let sent = try client.call("GET", "deliveries/\(id)")
-        let failed = sent["outcome"] != "success"
-        let outcome = Colour(failed: failed)(failed ? "failed: \(sent.shown("reason"))" : "succeeded")
-        client.print(sent, or: ["Webhook \(webhook), sent again as \(id), \(outcome)"] + RunCommand.lines(sent))
-        if let url = client.forwardedURL(of: sent), url != sent.shown("url") {
+        let id = try client.callAndWait("POST", "deliveries/\(webhook)/send").required("id", as: Int64.self)
+        let sent = try client.webhook(id)
+        let failed = sent.hasFailed
+        let outcome = Colour(failed: failed)(failed ? "failed: \(sent.reason)" : "succeeded")
+        client.print(sent.json, or: ["Webhook \(webhook), sent again as \(id), \(outcome)"] + RunCommand.lines(sent))
+        if let url = try client.forwardedURL(ofExecutor: sent.executorID), url != sent.url {
             client.note("A webhook keeps its URL. New ones are forwarded to \(url); 'scheduler0-mock run' sends one.")
         }
         if failed { throw CommandFailure.exit(1) }

@@ -12,14 +12,17 @@ struct ResetCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let result = try client.call("POST", client.isOlderServer ? "reset" : "seed/reload")
-        for warning in result.rows("warnings") { client.note("Warning: \(warning.stringValue ?? "")") }
-        let clock = try client.call("GET", "clock")
-        let isSkipped = result["reloaded"] == false && !result.shown("seedFile").isEmpty
-        if isSkipped { client.note(result.shown("message")) }
-        // Only a terminal gets the file's name, because scripts may compare the piped line.
-        let namesFile = Terminal.current != nil && result["reloaded"] == true
-        let line = namesFile ? result.shown("message") : "Reset to the seed."
-        client.print(["clock": clock], or: [line, ClockCommand.line(clock)])
+        var line = "Reset to the seed."
+        if try client.isOlderServer() {
+            try client.call("POST", "reset")
+        } else {
+            let result = try Remote.SeedReload(from: client.call("POST", "seed/reload"))
+            for warning in result.warnings { client.note("Warning: \(warning)") }
+            if !result.isReloaded, result.seedFile != nil { client.note(result.message) }
+            // Only a terminal gets the file's name, because scripts may compare the piped line.
+            if result.isReloaded, Terminal.current != nil { line = result.message }
+        }
+        let clock = try client.clock()
+        client.print(["clock": clock.json], or: [line, ClockCommand.line(clock)])
     }
 }

@@ -17,32 +17,34 @@ struct RunCommand: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         defer { client.warnOfQuota() }
-        let result = try client.callAndWait("POST", "jobs/\(PercentEncoding.segment(job))/run")
-        let webhooks = try result.rows("deliveries").map { try client.call("GET", "deliveries/\($0.text)") }
-        let failed = result["state"] != "success"
-        let outcome = Colour(failed: failed)(failed ? "failed: \(result.shown("reason"))" : "succeeded")
-        var whole = result.objectValue ?? [:]
-        whole.append("webhooks", .array(webhooks))
+        let result = try Remote.ManualRun(from: client.callAndWait("POST", "jobs/\(PercentEncoding.segment(job))/run"))
+        let webhooks = try result.deliveries.map(client.webhook)
+        let failed = result.state != "success"
+        let outcome = Colour(failed: failed)(failed ? "failed: \(result.reason ?? result.state)" : "succeeded")
+        var whole = result.fields
+        whole.append("webhooks", .array(webhooks.map(\.json)))
         client.print(
             .object(whole),
-            or: ["Job \(result.shown("jobId")) \(outcome)"]
+            or: ["Job \(result.jobID) \(outcome)"]
                 + (webhooks.isEmpty ? ["No webhook was sent."] : webhooks.flatMap(Self.lines)))
         if failed { throw CommandFailure.exit(1) }
     }
 
     /// The server's advice about these webhooks, without repetitions.
-    static func hints(of webhooks: [JSON]) -> [String] {
-        Set(webhooks.map { $0.shown("hint") }).filter { !$0.isEmpty }.sorted().flatMap {
+    static func hints(of webhooks: [Remote.Webhook]) -> [String] {
+        Set(webhooks.compactMap(\.hint)).sorted().flatMap {
             Terminal.fitted("Hint: \($0).")
         }
     }
 
-    static func lines(_ webhook: JSON) -> [String] {
-        let url = webhook.shown("url")
+    static func lines(_ webhook: Remote.Webhook) -> [String] {
+        let url = webhook.url
         let fault = webhook.faultSuffix
-        if webhook["injected"] == true { return ["Injected by fault \(webhook.shown("fault")); not sent to \(url)"] }
-        guard let body = webhook["answer"]?["body"] else { return ["No response from \(url)\(fault)"] }
-        return ["\(webhook.shown("status")) from \(url) in \(webhook.shown("milliseconds")) ms\(fault)"]
+        if webhook.isInjected, let name = webhook.fault { return ["Injected by fault \(name); not sent to \(url)"] }
+        guard let status = webhook.status, let body = webhook.response?.body else {
+            return ["No response from \(url)\(fault)"]
+        }
+        return ["\(status) from \(url) in \(webhook.duration)\(fault)"]
             + (body.isNull ? [] : [PlainText.block(body.stringValue ?? body.prettyPrinted())])
             + hints(of: [webhook])
     }

@@ -1,5 +1,4 @@
 import ContractReport
-import WireJSON
 
 /// The table and the totals that `advance` prints. On a terminal, a long table is reduced to its failures.
 struct RunTable {
@@ -13,7 +12,7 @@ struct RunTable {
         let counted = rows.reduce(0) { $0 + $1.runs }
         guard counted > 0 else { return [] }
         let lines = Terminal.current != nil && rows.count > Terminal.mostRows ? failures : Self.table(rows)
-        guard counted < result.json.number("fired") else { return lines }
+        guard counted < result.response.fired else { return lines }
         return lines
             + Terminal.fitted("The table counts only the \(counted) finished runs that are still in the history.")
     }
@@ -21,27 +20,24 @@ struct RunTable {
     /// The runs that never began, which the table and the totals leave out.
     var skipped: [String] {
         let shown = result.skipped.prefix(Terminal.current == nil ? .max : Self.mostFailures)
-        let lines = shown.flatMap { row in
-            let times = row.number("count") > 1 ? " (\(row.number("count")) times)" : ""
-            return Terminal.fitted("Job \(row.shown("jobId")): \(row.shown("reason"))\(times).")
-        }
+        let lines = shown.flatMap { Terminal.fitted("Job \($0.jobID): \($0.reason)\($0.countSuffix).") }
         let rest = result.skipped.count - shown.count
         return rest > 0 ? lines + ["And \(rest) more like these; --json lists them."] : lines
     }
 
     var totals: [String] {
-        let json = result.json
+        let response = result.response
         let succeeded = result.succeeded
         let failed = result.failed
-        let runs = json.number("fired") + result.continued
+        let runs = response.fired + result.continued
         let rest = runs - succeeded - failed - result.retrying
         var parts = [PlainText.count(Int(runs), "run", "runs"), "\(succeeded) succeeded", "\(failed) failed"]
         if result.retrying > 0 { parts.append("\(result.retrying) retrying") }
         // A run has no outcome yet if, for example, a local executor reports it later. Only a terminal gets this part,
         // because scripts may compare the piped line.
         if rest > 0, Terminal.current != nil { parts.append("\(rest) without an outcome") }
-        let opening = json["cutShort"] == true ? "The advance was cut short at" : "Advanced to"
-        let halves = ["\(opening) \(json.date("to")):", parts.joined(separator: ", ") + "."]
+        let opening = response.isCutShort ? "The advance was cut short at" : "Advanced to"
+        let halves = ["\(opening) \(response.to):", parts.joined(separator: ", ") + "."]
         let line = halves.joined(separator: " ")
         return line.count <= Terminal.current?.width ?? .max ? [line] : halves.flatMap(Terminal.fitted)
     }
@@ -59,7 +55,7 @@ struct RunTable {
         var table = Table(header: ["ID", "DATA", "RUNS", "OUTCOME"])
         for row in rows {
             table.rows.append([
-                Table.Cell(row.job.json.shown("id")), Table.Cell(row.job.label, isCut: true),
+                Table.Cell(row.id.description), Table.Cell(row.label, isCut: true),
                 Table.Cell(String(row.runs)),
                 outcome(of: [row]),
             ])
@@ -73,7 +69,7 @@ struct RunTable {
         }
         var table = Table(header: ["JOBS", "OUTCOME"])
         for (_, group) in groups.prefix(mostFailures) {
-            let ids = group.prefix(3).map { $0.job.json.shown("id") }
+            let ids = group.prefix(3).map { $0.id.description }
             let more = group.count > ids.count ? " and \(group.count - ids.count) more" : ""
             table.rows.append([Table.Cell(ids.joined(separator: ", ") + more), outcome(of: group)])
         }
@@ -86,7 +82,7 @@ struct RunTable {
     /// Summarises the outcome of rows that all have the same failure reason.
     private static func outcome(of rows: [AdvanceResult.Row]) -> Table.Cell {
         let failed = rows.reduce(0) { $0 + $1.failed }
-        let retrying = rows.count(where: \.job.isRetrying)
+        let retrying = rows.count(where: \.isRetrying)
         var parts: [String] = []
         if failed > 0 { parts.append("\(failed) failed") }
         if retrying > 0 { parts.append("\(retrying) retrying") }

@@ -25,37 +25,42 @@ struct SaveCommand: ParsableCommand {
     func run() throws {
         let replacesFile = file != "-" && output.hasContents
         let client = try remote.connect(refusingNewWorld: replacesFile ? "\(file) was not replaced" : nil)
-        let recording = try waitFor { try await client.send("GET", "recording", timeout: ControlClient.longestWait) }
-        let steps = recording.number("stepCount")
-        if let reason = recording["incomplete"]?.stringValue, replacesFile {
+        let response = try waitFor { try await client.send("GET", "recording", timeout: ControlClient.longestWait) }
+        let recording = try Remote.RecordingSummary(from: response)
+        let steps = recording.stepCount
+        if let reason = recording.incomplete, replacesFile {
             let otherName = steps > 0 ? " To save the steps that it has, choose another name." : ""
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "
                     + Self.remedy + otherName)
         }
-        if replacesFile, Self.isEmpty(recording), let old = try? InputFile(path: file, kind: .recording).json(),
+        if replacesFile, Self.isEmpty(recording.json), let old = try? InputFile(path: file, kind: .recording).json(),
             !Self.isEmpty(old)
         {
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: nothing has happened in this world. "
                     + "Check --url and --world, or choose another name.")
         }
-        try write(recording.prettyPrinted() + "\n")
+        try write(recording.json.prettyPrinted() + "\n")
         if file != "-" {
             client.print(
-                ["file": .string(file), "steps": .int(steps), "incomplete": recording["incomplete"] ?? .null],
+                [
+                    "file": .string(file), "steps": .int(steps),
+                    "incomplete": recording.incomplete.map(JSON.string) ?? .null,
+                ],
                 or: ["Saved \(PlainText.count(Int(steps), "step", "steps")) to \(PlainText.oneLine(file))."])
         }
-        if let omitted = recording["start"]?["omittedSteps"]?.intValue {
+        if let omitted = recording.start?.omittedSteps {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
         if let problem = Self.problem(of: recording) { client.note("\(problem). \(Self.remedy)") }
     }
 
     /// Health checks and reads of the control API do not count, because commands and the web UI make them in any world.
+    /// This takes JSON, because the file that would be replaced may hold anything.
     private static func isEmpty(_ recording: JSON) -> Bool {
         guard recording["start"]?["omittedSteps"] == .none else { return false }
-        return recording.rows("steps").allSatisfy { step in
+        return (recording["steps"]?.arrayValue ?? []).allSatisfy { step in
             guard let request = step["request"], request["method"] == "GET" else { return false }
             return step["kind"] == "control" || request["path"] == "/api/v1/healthcheck"
         }
@@ -75,8 +80,8 @@ struct SaveCommand: ParsableCommand {
 
     /// Returns why the recording does not replay, or nil if it does. It is replayed now, while the user can still
     /// repeat the steps.
-    private static func problem(of json: JSON) -> String? {
-        if let reason = json["incomplete"]?.stringValue { return "The recording is incomplete, because \(reason)" }
+    private static func problem(of saved: Remote.RecordingSummary) -> String? {
+        if let reason = saved.incomplete { return "The recording is incomplete, because \(reason)" }
         var options = ServerOptions(
             world: WorldOptions(), logger: Logger(label: "save") { _ in SwiftLogNoOpLogHandler() })
         options.port = 0
@@ -86,7 +91,7 @@ struct SaveCommand: ParsableCommand {
         }
         defer { notice.cancel() }
         do {
-            let recording = try Recording(json)
+            let recording = try Recording(saved.json)
             let verdict = try Replay.replay(recording, steps: recording.stepCount, options) { server, _ in
                 try await server.stop()
             }

@@ -12,56 +12,57 @@ struct StatusCommand: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         let url = SecretMask.shown(url: client.url)
-        var status: JSONObject = ["url": .string(url)]
-        for part in ["login", "settings", "clock", "quota"] { status[part] = try client.call("GET", part) }
-        status["faults"] = try client.call("GET", "faults")["faults"]
-        status["pending"] = .array(client.pendingWebhooks)
-        status["forwarding"] = client.forwarding
-        status["notices"] = .array(try client.call("GET", "jobs?limit=1").rows("notices"))
-        client.print(.object(status), or: Table(rows: Self.rows(.object(status), url: url)).lines())
+        let login = try client.get("login", as: Remote.Login.self)
+        let settings = try client.get("settings", as: Remote.Settings.self)
+        let clock = try client.clock()
+        let quota = try client.get("quota", as: Remote.Quota.self)
+        let faults = try client.faults()
+        let pending = try client.openWebhooks().pending
+        let forwarding = try client.forwarding()
+        let notices = try client.get("jobs?limit=1", as: Remote.JobList.self).notices
+
+        let json: JSON = [
+            "url": .string(url), "login": login.json, "settings": settings.json, "clock": clock.json,
+            "quota": quota.json, "faults": .array(faults.faults.map(\.json)), "pending": .array(pending.map(\.json)),
+            "forwarding": forwarding?.json ?? .null, "notices": .array(notices.map(JSON.string)),
+        ]
+        var rows = [["Web UI", url]] + Self.connection(url: url, login: login, settings: settings)
+        rows += [["Clock", clock.description], ["Profile", settings.profile]]
+        rows += Table.rows("Note", notices)
+        rows += Table.rows("Forward to", Self.lines(forwarding: forwarding))
+        rows += Table.rows("Flask", Self.flaskLines(settings))
+        rows += Table.rows("Faults", faults.descriptions.isEmpty ? ["none"] : faults.descriptions)
+        rows += Table.rows("Quota", QuotaCommand.lines(quota))
+        rows += Table.rows("Webhooks", Self.lines(pending: pending))
+        client.print(json, or: Table(rows: rows).lines())
         client.warnOfQuota()
     }
 
-    private static func rows(_ status: JSON, url: String) -> [[String]] {
-        let settings = status["settings"] ?? .null
-        let faults = FaultsOff.descriptions(status)
-        return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
-            + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
-            + Table.rows("Note", status.rows("notices").compactMap(\.stringValue))
-            + Table.rows("Forward to", lines(forwarding: status["forwarding"] ?? .null))
-            + Table.rows("Flask", flaskLines(settings))
-            + Table.rows("Faults", faults.isEmpty ? ["none"] : faults)
-            + Table.rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))
-            + Table.rows("Webhooks", lines(pending: status.rows("pending")))
+    private static func lines(forwarding: Remote.Forwarding?) -> [String] {
+        guard let forwarding, let base = forwarding.to else { return [] }
+        return [base] + shortened(forwarding.executors.map { "executor \($0.id) calls \($0.url)" })
     }
 
-    private static func lines(forwarding: JSON) -> [String] {
-        guard !forwarding.shown("to").isEmpty else { return [] }
-        let executors = forwarding.rows("executors").map { "executor \($0.shown("id")) calls \($0.shown("url"))" }
-        return [forwarding.shown("to")] + shortened(executors)
+    private static func flaskLines(_ settings: Remote.Settings) -> [String] {
+        settings.flask.map { name, value in "\(name) \(name == "flaskAuth" ? "is set" : value.printable)" }
     }
 
-    /// The server lists only the Flask-APScheduler settings that differ from their defaults.
-    private static func flaskLines(_ settings: JSON) -> [String] {
-        let names = (settings.objectValue ?? [:]).map(\.key).filter { $0.hasPrefix("flask") }
-        return names.map { "\($0) \($0 == "flaskAuth" ? "is set" : settings.shown($0))" }
-    }
-
-    private static func lines(pending: [JSON]) -> [String] {
-        shortened(pending.map { "\($0.webhookSubject): being handled by \($0.shown("url")) for \($0.waitingTime)" })
+    private static func lines(pending: [Remote.PendingWebhook]) -> [String] {
+        shortened(pending.map { "\($0.jobIDs.webhookSubject): being handled by \($0.url) for \($0.waitingTime)" })
     }
 
     private static func shortened(_ lines: [String], to limit: Int = 5) -> [String] {
         lines.count > limit ? lines.prefix(limit) + ["and \(lines.count - limit) more"] : lines
     }
 
-    /// What an application needs, from the responses of `GET login` and `GET settings`.
-    static func connection(url: String, login: JSON, settings: JSON) -> [[String]] {
-        let credential =
-            login.shown("apiKey").isEmpty
-            ? [["API key", "none: the seed has no credential"]]
-            : [["API key", login.shown("apiKey")], ["API secret", login.shown("apiSecret")]]
-        return [["Base URL", url]] + credential
-            + [["Account ID", login.shown("accountId")], ["API level", settings.shown("apiLevel")]]
+    /// What an application needs in order to connect.
+    static func connection(url: String, login: Remote.Login, settings: Remote.Settings) -> [[String]] {
+        var rows = [["Base URL", url]]
+        if let key = login.apiKey {
+            rows += [["API key", key], ["API secret", login.apiSecret ?? ""]]
+        } else {
+            rows.append(["API key", "none: the seed has no credential"])
+        }
+        return rows + [["Account ID", login.accountID?.description ?? ""], ["API level", settings.apiLevel]]
     }
 }

@@ -3,28 +3,28 @@ import WireJSON
 
 /// The steps of a recording file, as `replay --list` prints them.
 enum StepList {
-    static func lines(_ steps: [JSON]) -> [String] {
+    static func lines(of recording: JSON) throws -> [String] {
+        let steps: [Remote.RecordedStep] = try ResponseField(json: recording, source: "the recording").required("steps")
         var table = Table(header: ["STEP", "TIME (UTC)", "KIND", "REQUEST", "RESULT"])
         table.rows += steps.enumerated().map { index, step in
-            let response = step["response"] ?? .null
-            let result = response.shown("status") + response.shown("error")
-            let hasFailed = response["error"] != .none || response.number("status") >= 400
-            let time = step.shown("at").prefix(19).replacing("T", with: " ")
-            return ["\(index + 1)", String(time), step.shown("kind"), subject(of: step)].map { Table.Cell($0) }
+            let response = step.response
+            let result = response?.error ?? response?.status?.description ?? ""
+            let hasFailed = response?.error != nil || response?.status ?? 0 >= 400
+            let time = step.at.prefix(19).replacing("T", with: " ")
+            return ["\(index + 1)", String(time), step.kind, subject(of: step)].map { Table.Cell($0) }
                 + [Table.Cell(result, colour: Colour(failed: hasFailed))]
         }
         return table.lines()
     }
 
-    private static func subject(of step: JSON) -> String {
-        guard let request = step["request"] else { return step.shown("variant") }
-        guard step["kind"] != "webhook" else { return request.shown("url") }
-        let query = request.rows("query").flatMap { pair in
-            (pair.objectValue?.keys ?? []).map { "\(PlainText.oneLine($0))=\(pair.shown($0))" }
+    private static func subject(of step: Remote.RecordedStep) -> String {
+        guard let request = step.request else { return step.variant ?? "" }
+        guard step.kind != "webhook", let method = request.method, let path = request.path else {
+            return request.url ?? ""
         }
-        let target =
-            (step["kind"] == "control" ? "/__admin" : "") + request.shown("path")
-            + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
-        return "\(request.shown("method")) \(target)"
+        let parameters = request.query.compactMap(\.objectValue).flatMap(\.members)
+        let query = parameters.map { "\(PlainText.oneLine($0.key))=\($0.value.printable)" }.joined(separator: "&")
+        let prefix = step.kind == "control" ? "/__admin" : ""
+        return "\(method) \(prefix)\(path)" + (query.isEmpty ? "" : "?\(query)")
     }
 }

@@ -1,5 +1,4 @@
 import ArgumentParser
-import CivilTime
 import ContractReport
 import WireJSON
 
@@ -31,9 +30,12 @@ struct TailCommand: ParsableCommand {
                     isWaiting = false
                     Standard.error.write("Following \(SecretMask.shown(url: client.url)); Ctrl-C stops.\n")
                 } each: { kind, row in
-                    guard filter.isEmpty || kind == .request && filter.matches(row) else { return }
-                    let fields = [(key: "type", value: JSON.string(kind.rawValue))] + (row.objectValue?.members ?? [])
-                    let line = client.printsJSON ? JSON.object(JSONObject(fields)).text : kind.line(row)
+                    guard try filter.isEmpty || kind == .request && filter.matches(Remote.Request(from: row)) else {
+                        return
+                    }
+                    let fields = try [(key: "type", value: JSON.string(kind.rawValue))] + row.object().members
+                    let line =
+                        client.printsJSON ? JSON.object(JSONObject(fields)).text : try TailLine.text(of: row, kind)
                     guard Standard.output.write(line + "\n") else { throw CommandFailure.exit(0) }
                 }
             } catch CommandFailure.noServer where reconnects {
@@ -43,41 +45,5 @@ struct TailCommand: ParsableCommand {
             reader.skipsPast = false
             try waitFor { try await Task.sleep(for: .milliseconds(100)) }
         }
-    }
-}
-
-extension EventReader.Kind {
-    fileprivate func line(_ row: JSON) -> String {
-        let fault = row.shown("fault").isEmpty ? "" : Colour.yellow("fault \(row.shown("fault"))")
-        let time = Terminal.current == nil ? nil : row.instant("at").map(Terminal.time)
-        var cells = [time ?? row.shown("at"), rawValue]
-        switch self {
-        case .request:
-            let status = row.number("status")
-            let query = row.shown("query")
-            cells += [
-                "\(row.shown("method")) \(row.shown("path"))\(query.isEmpty ? "" : "?")\(query)",
-                Colour(failed: status == 0 || status >= 400)(status == 0 ? "no response" : "\(status)"), fault,
-                row.shown("hint"),
-            ]
-            cells += (row.rows("violations") + row.rows("ignored")).map { Colour.yellow($0.shown("sentence")) }
-        case .webhook:
-            let failed = row["outcome"] != "success"
-            // `resend` needs the ID. Only a terminal gets it, because scripts may rely on the piped columns.
-            if Terminal.current != nil { cells[1] += " \(row.shown("id"))" }
-            cells += [
-                row.webhookSubject, row.shown("url"),
-                Colour(failed: failed)(row.shown(failed ? "reason" : "status")),
-                row.number("attempt") > 1 ? "attempt \(row.number("attempt"))" : "", fault,
-            ]
-        case .pending: cells += [row.webhookSubject, row.shown("url"), Colour.yellow("being handled")]
-        case .failure:
-            let times = row.number("count") > 1 ? "(\(row.number("count")) times)" : ""
-            cells += ["job \(row.shown("jobId"))", Colour.red(row.shown("reason")), times]
-        case .difference:
-            let again = row.number("count") > 1 ? "(\(row.number("count")) times now)" : row.shown("sentence") + "."
-            cells += [Colour.yellow(row.shown("name")), again, row.shown("instead")]
-        }
-        return cells.filter { !$0.isEmpty }.joined(separator: "  ")
     }
 }

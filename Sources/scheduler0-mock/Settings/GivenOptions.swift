@@ -48,7 +48,7 @@ struct GivenOptions {
         let hasTwoURLs = ["url", "base-url", "target"].count { values[$0] != nil } > 1
         guard hasTwoURLs || values.values.contains(where: { $0.count > 1 }) else { return }
         for option in try JSON.parse(command._dumpHelp())["command"]?["arguments"]?.arrayValue ?? [] {
-            let names = option.rows("names").map { $0.shown("name") }
+            let names = (option["names"]?.arrayValue ?? []).compactMap { $0["name"]?.stringValue }
             guard option["kind"] == "option", option["isRepeating"] == false, let name = names.first,
                 Set(names.flatMap { values[$0] ?? [] }).count > 1
             else { continue }

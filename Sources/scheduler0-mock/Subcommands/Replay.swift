@@ -43,7 +43,7 @@ struct Replay: ParsableCommand {
         let environment = Environment.ofProcess
         let (recording, json) = try read()
         if try environment.isSet(list, "list") {
-            Standard.output.write(StepList.lines(json.rows("steps")).map { $0 + "\n" }.joined())
+            Standard.output.write(try StepList.lines(of: json).map { $0 + "\n" }.joined())
             if let reason = recording.incomplete { Standard.error.write("It is incomplete, because \(reason).\n") }
             return
         }

@@ -87,10 +87,16 @@ struct Serve: ParsableCommand {
 
     /// Prints how to connect. This is only for a terminal, because the API secret must not end up in a log.
     private static func printConnection(_ server: RunningServer, _ admin: AdminAccess) async {
-        guard let world = try? server.world(), let login = try? await world.call("GET", "login"),
-            let settings = try? await world.call("GET", "settings")
-        else { return }
-        var rows = StatusCommand.connection(url: server.baseURL, login: login, settings: settings)
+        var rows: [[String]]
+        do {
+            let login = ResponseField(json: try await server.world().call("GET", "login"), source: "the login")
+            let settings = ResponseField(json: try await server.world().call("GET", "settings"), source: "the settings")
+            rows = try StatusCommand.connection(
+                url: server.baseURL, login: Remote.Login(from: login), settings: Remote.Settings(from: settings))
+        } catch {
+            Standard.error.write("scheduler0-mock: warning: cannot show how to connect: \(error)\n")
+            return
+        }
         if case .nobody = admin {} else { rows.insert(["Web UI", server.baseURL], at: 0) }
         Standard.error.write("\n" + Table(rows: rows).lines(on: nil).map { "  \($0)\n" }.joined() + "\n")
     }

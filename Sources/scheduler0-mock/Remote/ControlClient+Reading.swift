@@ -1,0 +1,42 @@
+/// The reads that several commands share.
+extension ControlClient {
+    func clock() throws -> Remote.Clock { try get("clock", as: Remote.Clock.self) }
+
+    func jobList() throws -> Remote.JobList { try get("jobs?limit=\(Self.mostRows)", as: Remote.JobList.self) }
+
+    func faults() throws -> Remote.FaultList { try get("faults", as: Remote.FaultList.self) }
+
+    func webhook(_ id: Int64) throws -> Remote.Webhook { try get("deliveries/\(id)", as: Remote.Webhook.self) }
+
+    func webhooks(matching query: String) throws -> [Remote.Webhook] {
+        try call("GET", "deliveries?\(query)").required("deliveries")
+    }
+
+    /// The ID of the newest row of `requests` or `deliveries`; 0 when there is none.
+    func newestID(in log: String) throws -> Int64 {
+        try call("GET", "\(log)?limit=1").required(log, as: [Remote.LogRow].self).last?.id ?? 0
+    }
+
+    // MARK: Operations that a server of an earlier release lacks
+
+    /// Whether the server lacks `GET quota`, and so also `POST seed/reload` and rows in events.
+    func isOlderServer() throws -> Bool { try getIfSupported("quota") == nil }
+
+    func openWebhooks() throws -> Remote.OpenWebhooks {
+        try getIfSupported("deliveries/pending").map(Remote.OpenWebhooks.init(from:)) ?? Remote.OpenWebhooks()
+    }
+
+    /// The runs that failed or were skipped without a webhook.
+    func failures(matching query: String = "") throws -> [Remote.Failure] {
+        try getIfSupported("failures\(query)")?.required("failures") ?? []
+    }
+
+    func forwarding() throws -> Remote.Forwarding? {
+        try getIfSupported("forwarding").map(Remote.Forwarding.init(from:))
+    }
+
+    /// The URL to which an executor's webhooks are forwarded, if any.
+    func forwardedURL(ofExecutor id: Int64?) throws -> String? {
+        try forwarding()?.executors.first { $0.id == id }?.url
+    }
+}

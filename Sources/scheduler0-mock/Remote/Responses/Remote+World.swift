@@ -1,0 +1,145 @@
+import WireJSON
+
+extension Remote {
+    /// A row of `GET worlds`.
+    struct World: ResponseValue {
+        let name: String
+
+        init(from field: ResponseField) throws {
+            name = try field.required("name")
+        }
+    }
+
+    struct Clock: ResponseValue, CustomStringConvertible {
+        let json: JSON
+        let mode: String
+        let now: Time
+        let rate: Int64?
+        let nextDue: Time?
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            mode = try field.required("mode")
+            now = try field.required("now")
+            rate = try field.optional("rate")
+            nextDue = try field.optional("nextDue")
+        }
+
+        var isFrozen: Bool { mode == "frozen" }
+
+        var description: String {
+            guard mode == "ticking", let rate else { return "\(now) (\(mode))" }
+            return "\(now) (\(mode) at \(rate)x)"
+        }
+    }
+
+    struct Login: ResponseValue {
+        let json: JSON
+        let accountID: Int64?
+        let apiKey: String?
+        let apiSecret: String?
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            accountID = try field.optional("accountId")
+            apiKey = try field.optional("apiKey")
+            apiSecret = try field.optional("apiSecret")
+        }
+    }
+
+    struct Settings: ResponseValue {
+        let json: JSON
+        let profile: String
+        let apiLevel: String
+        /// The server lists only the Flask-APScheduler settings that differ from their defaults.
+        let flask: [(key: String, value: JSON)]
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            profile = try field.required("profile")
+            apiLevel = try field.required("apiLevel")
+            flask = try field.object().members.filter { $0.key.hasPrefix("flask") }
+        }
+    }
+
+    struct Quota: ResponseValue {
+        let json: JSON
+        let isUnlimited: Bool
+        let stoppedJobs: Int64
+        /// Says which jobs the quota has stopped, if any.
+        let message: String?
+        let accounts: [AccountQuota]
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            isUnlimited = try field.required("executionQuota", as: JSON.self) == "unlimited"
+            stoppedJobs = try field.required("stoppedJobs")
+            message = try field.optional("message")
+            accounts = try field.required("accounts")
+        }
+    }
+
+    struct AccountQuota: ResponseValue {
+        let accountID: Int64
+        /// This is nil if the account has no limit.
+        let remaining: Int64?
+
+        init(from field: ResponseField) throws {
+            accountID = try field.required("accountId")
+            remaining = try field.optional("remaining")
+        }
+    }
+
+    /// The response of `POST seed/reload`.
+    struct SeedReload: ResponseValue {
+        let seedFile: String?
+        let isReloaded: Bool
+        let message: String
+        let warnings: [String]
+
+        init(from field: ResponseField) throws {
+            seedFile = try field.optional("seedFile")
+            isReloaded = try field.required("reloaded")
+            message = try field.required("message")
+            warnings = try field.required("warnings")
+        }
+    }
+
+    /// The response of `GET faults`.
+    struct FaultList: ResponseValue {
+        let json: JSON
+        let faults: [Fault]
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            faults = try field.required("faults")
+        }
+
+        /// The name and parameters of each fault that can still apply.
+        var descriptions: [String] {
+            faults.filter { $0.timesLeft != 0 }.map { fault in
+                let parameters = fault.parameters.filter { !$0.value.printable.isEmpty }
+                return fault.name + parameters.map { " \($0.key)=\($0.value.printable)" }.joined()
+            }
+        }
+    }
+
+    struct Fault: ResponseValue {
+        let json: JSON
+        let name: String
+        let timesLeft: Int64?
+        /// How long the fault lasts, if that was given as a string.
+        let duration: String?
+        let parameters: [(key: String, value: JSON)]
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            name = try field.required("name")
+            timesLeft = try field.optional("left")
+            duration = try field.optional("for", as: JSON.self)?.stringValue
+            parameters = try field.object().members.filter { !Self.bookkeeping.contains($0.key) }
+        }
+
+        private static let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]
+    }
+}
