@@ -133,7 +133,7 @@ package struct URLParts: Hashable, Sendable {
             if startsEscape || (byte > 0x20 && byte < 0x7F && !others.utf8.contains(byte)) {
                 result.unicodeScalars.append(Unicode.Scalar(byte))
             } else {
-                result += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
+                result += byte.percentEscape()
             }
         }
         return result

@@ -60,7 +60,7 @@ package struct InputText {
     /// The line and column of the value at a JSON pointer, or of its nearest ancestor that exists.
     package func place(of pointer: String) -> String? {
         let path = pointer.trimmingPrefix("#").split(separator: "/").map {
-            String($0).replacing("~1", with: "/").replacing("~0", with: "~")
+            JSONPointer.unescaped(String($0)) ?? String($0)
         }
         if isYAML { return try? YAMLReader(bytes).place(of: path) }
         var range = whole

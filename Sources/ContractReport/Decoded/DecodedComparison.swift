@@ -11,7 +11,7 @@ package struct DecodedComparison: Sendable {
 
         /// A JSON pointer into the response.
         package var pointer: String {
-            path.map { "/" + $0.replacing("~", with: "~0").replacing("/", with: "~1") }.joined()
+            path.map { "/" + JSONPointer.escaped($0) }.joined()
         }
 
         /// Whether the SDK has nothing there, as opposed to another value.

@@ -24,7 +24,7 @@ package struct MismatchText {
             let more = PlainText.count(group.count - 1, "more row", "more rows")
             return line(mismatches[group[0]]) + (group.count > 1 ? " (and in \(more))" : "")
         }
-        return lines + (groups.count > lines.count ? ["and \(groups.count - lines.count) more fields"] : [])
+        return lines + PlainText.andMore(groups.count - lines.count, suffix: " fields")
     }
 
     private func line(_ mismatch: DecodedComparison.Mismatch) -> String {

@@ -45,7 +45,7 @@ final class ResponseFields {
                 queue.insert((target, place, depth, followed + [reference]), at: next)
             }
             for member in schema["properties"]?.objectValue ?? [:] {
-                let inner = place + "/" + Self.escaped(member.key)
+                let inner = JSONPointer.appending(member.key, to: place)
                 found.insert(inner)
                 queue.append((member.value, inner, depth + 1, followed))
             }
@@ -73,7 +73,7 @@ final class ResponseFields {
         switch value {
         case .object(let object):
             for member in object {
-                let named = place + "/" + escaped(member.key)
+                let named = JSONPointer.appending(member.key, to: place)
                 let isField = fields.contains(named)
                 if isField { found.insert(named) }
                 collect(member.value, at: isField ? named : place + "/*", among: fields, depth: depth + 1, into: &found)
@@ -99,17 +99,6 @@ final class ResponseFields {
     /// The value at a pointer within the document, `#/a/b`.
     private func value(at pointer: String) -> JSON? {
         guard pointer.hasPrefix("#") else { return nil }
-        var value = source
-        for part in pointer.dropFirst().split(separator: "/") {
-            let token = String(part.replacing("~1", with: "/").replacing("~0", with: "~"))
-            guard let next = value[token] ?? Int(token).flatMap({ value[$0] }) else { return nil }
-            value = next
-        }
-        return value
-    }
-
-    private static func escaped(_ token: String) -> String {
-        guard token.utf8.contains(where: { $0 == UInt8(ascii: "~") || $0 == UInt8(ascii: "/") }) else { return token }
-        return token.replacingScalars(["~": "~0", "/": "~1"])
+        return JSONPointer.value(at: String(pointer.dropFirst()), in: source)
     }
 }

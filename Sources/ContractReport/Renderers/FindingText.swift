@@ -66,10 +66,7 @@ package struct FindingText {
         var parts: [String] = []
         if finding.count > 1 { parts.append("\(finding.count) times") }
         let operations = finding.operationIDs
-        if operations.count > 1 {
-            let more = operations.count - 3
-            parts.append(operations.prefix(3).joined(separator: ", ") + (more > 0 ? " and \(more) more" : ""))
-        }
+        if operations.count > 1 { parts.append(PlainText.list(operations, limit: 3)) }
         if let check = finding.checkName { parts.append("\(finding.count > 1 ? "first in " : "")\"\(check)\"") }
         return parts.isEmpty ? nil : PlainText.short(PlainText.oneLine(parts.joined(separator: "; ")), Self.lineLimit)
     }
@@ -88,7 +85,7 @@ package struct FindingText {
     /// One line for each violation or failed expectation, with its location and the expected and actual values.
     var faults: [String] {
         let more = finding.violations.count - 5
-        return finding.violations.prefix(5).map(Self.line) + (more > 0 ? ["and \(more) more of the same"] : [])
+        return finding.violations.prefix(5).map(Self.line) + PlainText.andMore(more, suffix: " of the same")
             + (finding.expectation.map { [Self.line($0)] } ?? [])
     }
 

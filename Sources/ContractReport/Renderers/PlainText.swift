@@ -29,6 +29,21 @@ package enum PlainText {
         text.count > limit ? text.prefix(limit - 1) + "…" : text
     }
 
+    /// Keeps the first `limit` items. If there are others, it appends `and 3 more`.
+    package static func abridged(_ items: [String], to limit: Int) -> [String] {
+        items.prefix(limit) + andMore(items.count - limit)
+    }
+
+    /// Joins the first `limit` items and counts the others, as in `a, b and 3 more`.
+    package static func list(_ items: [String], limit: Int) -> String {
+        ([items.prefix(limit).joined(separator: ", ")] + andMore(items.count - limit)).joined(separator: " ")
+    }
+
+    /// The line that ends a list from which `omitted` items were left out, or no line if there are none.
+    package static func andMore(_ omitted: Int, indent: String = "", suffix: String = "") -> [String] {
+        omitted > 0 ? ["\(indent)and \(omitted) more\(suffix)"] : []
+    }
+
     /// Breaks lines that are longer than `width`.
     static func folded(_ text: String, at width: Int) -> String {
         text.split(separator: "\n", omittingEmptySubsequences: false).map { line in

@@ -48,6 +48,6 @@ package struct RunSummary: Sendable {
             }
         }
         let more = findings.count - Self.limitPerSection
-        return lines + (more > 0 ? ["  and \(more) more; an HTML or JSON report has them all"] : [])
+        return lines + PlainText.andMore(more, indent: "  ", suffix: "; an HTML or JSON report has them all")
     }
 }

@@ -27,7 +27,7 @@ package struct TerminalReport: Sendable {
             lines += skipped(4) + [words.coverage]
             for remarks in [words.remarksOnTheRun, words.remarksOnTheDocument] {
                 lines += remarks.prefix(8).map { PlainText.short($0, 300) }
-                if remarks.count > 8 { lines.append("and \(remarks.count - 8) more remarks; --report text=- has all") }
+                lines += PlainText.andMore(remarks.count - 8, suffix: " remarks; --report text=- has all")
             }
         }
         lines += [
@@ -66,7 +66,7 @@ package struct TerminalReport: Sendable {
             let place = (finding.checkName ?? finding.operationID).map { " (\(PlainText.oneLine($0)))" } ?? ""
             return "\(atLength + index + 1). \(mark(finding)) \(sentence)\(place)"
         }
-        if others.count > byName { lines.append("and \(others.count - byName) more") }
+        lines += PlainText.andMore(others.count - byName)
         if !others.isEmpty { lines += ["--report html=FILE shows them all, with their responses", ""] }
         let withoutFinding = report.checks.filter { check in
             check.outcome == .failed && !news.contains { $0.checkNames.contains(check.fullName) }
@@ -132,7 +132,7 @@ package struct TerminalReport: Sendable {
 
     /// Joins the first 20 items. The other report formats list them all.
     private static func list(_ items: [String]) -> String {
-        items.prefix(20).joined(separator: "; ") + (items.count > 20 ? "; and \(items.count - 20) more" : "")
+        PlainText.abridged(items, to: 20).joined(separator: "; ")
     }
 
     private var unsentInput: [String] {

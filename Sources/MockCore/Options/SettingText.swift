@@ -1,3 +1,4 @@
+import HTTPSyntax
 package import WireJSON
 
 /// Reads a setting from an option, a variable or an ini file, where every value is a string.
@@ -16,13 +17,7 @@ package enum SettingText {
 
     /// Splits at commas and line breaks, and drops the spaces around each item.
     private static func items(_ text: String) -> [String] {
-        text.split { $0 == "," || $0.isNewline }.map(trimmed).filter { !$0.isEmpty }
-    }
-
-    package static func trimmed(_ text: Substring) -> String {
-        var rest = text.drop(while: \.isWhitespace)
-        while rest.last?.isWhitespace == true { rest.removeLast() }
-        return String(rest)
+        text.split { $0 == "," || $0.isNewline }.map(\.trimmed).filter { !$0.isEmpty }
     }
 
     /// Reads a JSON object, or pairs such as `max_instances=3,coalesce=false`. Python's literals work too, because
@@ -33,7 +28,7 @@ package enum SettingText {
         if let json = try? JSON.parse(text), json.objectValue != nil { return json }
         var object = JSONObject()
         for item in items(text) {
-            let parts = item.split(separator: "=", maxSplits: 1).map(trimmed)
+            let parts = item.split(separator: "=", maxSplits: 1).map(\.trimmed)
             guard parts.count == 2 else { return .string(text) }
             object[parts[0]] = (try? JSON.parse(parts[1])) ?? .string(parts[1])
         }

@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// A seed or state document that is being loaded. The owner of each table reads its rows here and inserts them.
@@ -52,11 +53,10 @@ struct StateInput {
 
     private static func trimLines(_ row: inout JSONObject) {
         for (key, value) in row {
-            guard var text = value.stringValue, text.last?.isNewline == true, oneLineFields.contains(key) else {
+            guard let text = value.stringValue, text.last?.isNewline == true, oneLineFields.contains(key) else {
                 continue
             }
-            while text.last?.isWhitespace == true { text.removeLast() }
-            row[key] = .string(text)
+            row[key] = .string(String(text.trimmingEnd(while: \.isWhitespace)))
         }
     }
 

@@ -1,5 +1,6 @@
 import BodyCoding
 import CivilTime
+import HTTPSyntax
 import MockCore
 import OpenAPIContract
 import Sockets

@@ -62,7 +62,7 @@ struct FailureReport {
         var seen: Set<[String]> = []
         let distinct = items.filter { seen.insert($0).inserted }
         guard !distinct.isEmpty else { return [] }
-        let rest = distinct.count > limit ? ["  and \(distinct.count - limit) more"] : []
+        let rest = PlainText.andMore(distinct.count - limit, indent: "  ")
         return [heading] + distinct.prefix(limit).flatMap(\.self) + rest
     }
 

@@ -1,3 +1,4 @@
+import HTTPSyntax
 import WireJSON
 
 /// Deserialises one parameter according to its style, and validates it.
@@ -142,13 +143,5 @@ struct ParameterReader {
         var object = JSONObject()
         for (name, text) in members { object[name] = shape.memberShape(name)?.value(of: text) ?? .string(text) }
         return object
-    }
-}
-
-extension StringProtocol {
-    package var trimmingBlanks: SubSequence {
-        let isBlank: (Character) -> Bool = { $0 == " " || $0 == "\t" }
-        guard let last = lastIndex(where: { !isBlank($0) }) else { return self[endIndex...] }
-        return self[...last].drop(while: isBlank)
     }
 }

@@ -11,11 +11,5 @@ public enum PercentEncoding {
     }
 
     /// Percent-encodes a string for use as one path segment.
-    public static func segment(_ text: String) -> String {
-        text.utf8.reduce(into: "") { result, byte in
-            let isPlain =
-                byte | 0x20 &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10 || "-_.~".utf8.contains(byte)
-            result += isPlain ? String(UnicodeScalar(byte)) : "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16)
-        }
-    }
+    public static func segment(_ text: String) -> String { text.percentEncoded(uppercase: false) }
 }

@@ -1,3 +1,5 @@
+import WireJSON
+
 /// The location of a schema: one of the loaded documents, and a JSON pointer into it.
 struct SchemaLocation: Hashable, Sendable {
     /// The document's index. The root document is 0, and the others are external resources.

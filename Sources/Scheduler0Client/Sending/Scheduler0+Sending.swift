@@ -1,3 +1,4 @@
+import HTTPSyntax
 import Scheduler0API
 import WireJSON
 
@@ -41,7 +42,7 @@ extension Scheduler0 {
     }
 
     /// Percent-encodes a string for use as one segment of a path.
-    func segment(_ text: String) -> String { Escaping.escaped(text) }
+    func segment(_ text: String) -> String { text.percentEncoded() }
 
     private func request(
         _ method: Method, _ path: String, _ query: Query, _ body: (any Encodable)?, _ account: Int64?, isOpen: Bool,

@@ -126,8 +126,7 @@ struct SummaryText {
     }
 
     private func shortened(_ names: [String]) -> [String] {
-        guard names.count > Self.mostNamedTests else { return names }
-        return names.prefix(Self.mostNamedTests) + ["and \(names.count - Self.mostNamedTests) more"]
+        names.prefix(Self.mostNamedTests) + andMore(names.count - Self.mostNamedTests)
     }
 
     private mutating func addSection(_ title: String, _ items: [String]) {
@@ -158,7 +157,7 @@ struct SummaryText {
 
     private static func tests(_ group: [Entry]) -> String {
         let others = Set(group.map(\.test)).count - 1
-        return group[0].test + (others > 0 ? " and \(others) more" : "")
+        return ([group[0].test] + andMore(others)).joined(separator: " ")
     }
 
     private func table(_ fields: [Field], indent: String) -> [String] {

@@ -45,12 +45,15 @@ struct WorldComparison {
 
     private mutating func list(_ noun: String, _ found: Set<String>, _ usual: Set<String>) {
         func text(_ items: Set<String>) -> String {
-            items.sorted().prefix(3).joined(separator: ", ") + (items.count > 3 ? " and \(items.count - 3) more" : "")
+            ([items.sorted().prefix(3).joined(separator: ", ")] + andMore(items.count - 3)).joined(separator: " ")
         }
         let new = found.subtracting(usual)
         if !new.isEmpty, !usual.isEmpty { differences.append("\(noun) \(text(new)) instead of \(text(usual))") }
     }
 }
+
+/// The end of a list from which `omitted` items were left out, or nothing if there are none.
+func andMore(_ omitted: Int) -> [String] { omitted > 0 ? ["and \(omitted) more"] : [] }
 
 /// Returns a count with its noun, such as `1 job` or `2 jobs`.
 package func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }

@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0MockSecrets
 import WireJSON
 
@@ -37,7 +38,7 @@ struct SecretRemoval: Sendable {
         changedIDs.map { change, rows in
             let ids = rows.sorted().map(String.init)
             let others = ids.dropFirst()
-            let subject = "\(change.kind) \(ids[0])" + (others.isEmpty ? "" : " and \(others.count) more")
+            let subject = "\(change.kind) \(PlainText.list(ids, limit: 1))"
             let what = change.isRepetition ? "repetitions of secrets" : "secrets"
             let also = others.isEmpty ? "" : " (also in \(others.joined(separator: ", ")))"
             let remedy = Self.dataFields.contains(change.field) ? "; --keep-data copies them" : ""

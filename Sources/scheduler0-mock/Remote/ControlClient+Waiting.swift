@@ -25,8 +25,8 @@ extension ControlClient {
                 let identity = [oldest.at.text, oldest.jobIDs.webhookSubject]
                 guard identity != announced else { continue }
                 announced = identity
-                let others = pending.count > 1 ? ", and \(pending.count - 1) more" : ""
-                note("Waiting for \(oldest.url) to respond (\(oldest.jobIDs.webhookSubject)\(others)).")
+                let subjects = PlainText.abridged(pending.map(\.jobIDs.webhookSubject), to: 1).joined(separator: ", ")
+                note("Waiting for \(oldest.url) to respond (\(subjects)).")
             } else if showsClock {
                 note("Advancing: reached \(try await Remote.Clock(from: send("GET", "clock")).now)")
             }

@@ -69,9 +69,8 @@ struct RunTable {
         }
         var table = Table(header: ["JOBS", "OUTCOME"])
         for (_, group) in groups.prefix(mostFailures) {
-            let ids = group.prefix(3).map { $0.id.description }
-            let more = group.count > ids.count ? " and \(group.count - ids.count) more" : ""
-            table.rows.append([Table.Cell(ids.joined(separator: ", ") + more), outcome(of: group)])
+            let ids = PlainText.list(group.map(\.id.description), limit: 3)
+            table.rows.append([Table.Cell(ids), outcome(of: group)])
         }
         let rest = groups.dropFirst(mostFailures).reduce(0) { $0 + $1.value.count }
         if rest > 0 { table.rows.append([Table.Cell("\(rest) more"), Table.Cell("other reasons", colour: .red)]) }

@@ -9,6 +9,8 @@ struct StatusCommand: ParsableCommand {
 
     @OptionGroup var remote: RemoteFlags
 
+    private static let maximumLines = 5
+
     func run() throws {
         let client = try remote.connect()
         let url = SecretMask.shown(url: client.url)
@@ -40,7 +42,9 @@ struct StatusCommand: ParsableCommand {
 
     private static func lines(forwarding: Remote.Forwarding?) -> [String] {
         guard let forwarding, let base = forwarding.to else { return [] }
-        return [base] + shortened(forwarding.executors.map { "executor \($0.id) calls \($0.url)" })
+        return [base]
+            + PlainText.abridged(
+                forwarding.executors.map { "executor \($0.id) calls \($0.url)" }, to: Self.maximumLines)
     }
 
     private static func flaskLines(_ settings: Remote.Settings) -> [String] {
@@ -48,11 +52,9 @@ struct StatusCommand: ParsableCommand {
     }
 
     private static func lines(pending: [Remote.PendingWebhook]) -> [String] {
-        shortened(pending.map { "\($0.jobIDs.webhookSubject): being handled by \($0.url) for \($0.waitingTime)" })
-    }
-
-    private static func shortened(_ lines: [String], to limit: Int = 5) -> [String] {
-        lines.count > limit ? lines.prefix(limit) + ["and \(lines.count - limit) more"] : lines
+        PlainText.abridged(
+            pending.map { "\($0.jobIDs.webhookSubject): being handled by \($0.url) for \($0.waitingTime)" },
+            to: Self.maximumLines)
     }
 
     /// What an application needs in order to connect.

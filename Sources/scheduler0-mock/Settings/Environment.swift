@@ -1,4 +1,5 @@
 import ArgumentParser
+import HTTPSyntax
 import MockCore
 import MockServer
 
@@ -47,7 +48,7 @@ struct Environment: Sendable {
 
     /// Splits a list at its commas, and drops the white space around each item.
     static func items(of list: String) -> [String] {
-        list.split { $0 == "," }.map(SettingText.trimmed).filter { !$0.isEmpty }
+        list.split { $0 == "," }.map(\.trimmed).filter { !$0.isEmpty }
     }
 
     /// The URL at which `serve` listens under these variables. Commands use it if they are given no other.

@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// `/ai/settings` and `/account/ai-settings`. Documented: README, AI Provider Settings. Read in source: server-behaviour 9.5.

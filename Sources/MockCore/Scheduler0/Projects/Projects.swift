@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// `/projects`. Documented: README, Managing Projects. Read in source: server-behaviour 4.3.
@@ -96,15 +97,5 @@ enum Projects {
         let text = request.parameters["id"] ?? ""
         guard let id = Int64(text) else { throw Problem.projectIDNotAnInteger(text) }
         return id
-    }
-}
-
-extension String {
-    /// The string without leading and trailing whitespace.
-    var trimmed: String {
-        var text = Substring(self)
-        while text.first?.isWhitespace == true { text.removeFirst() }
-        while text.last?.isWhitespace == true { text.removeLast() }
-        return String(text)
     }
 }

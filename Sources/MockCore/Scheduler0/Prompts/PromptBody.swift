@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// The body of a prompt. Read in source: server-behaviour 10.1, 10.3 (order and messages).

@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// The log of prompts: `/ai/prompt-requests`. Read in source: server-behaviour 10.6.

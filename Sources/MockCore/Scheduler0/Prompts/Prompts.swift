@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// `/prompt`, `/ai/prompt` and their `classify`. Documented: README, AI-Powered Job Creation; product decisions, Prompt.

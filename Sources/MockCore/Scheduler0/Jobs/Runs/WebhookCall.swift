@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import OpenAPIContract
 import WireJSON
 

@@ -1,13 +1,11 @@
-package import WireJSON
-
 /// Builds, parses and resolves JSON pointers (RFC 6901).
 package enum JSONPointer {
     /// Escapes `token` and appends it to `pointer`.
-    static func appending(_ token: String, to pointer: String) -> String {
+    package static func appending(_ token: String, to pointer: String) -> String {
         pointer + "/" + escaped(token)
     }
 
-    static func escaped(_ token: String) -> String {
+    package static func escaped(_ token: String) -> String {
         guard token.utf8.contains(where: { $0 == UInt8(ascii: "~") || $0 == UInt8(ascii: "/") }) else { return token }
         var result = ""
         for scalar in token.unicodeScalars {
@@ -21,7 +19,7 @@ package enum JSONPointer {
     }
 
     /// Splits a pointer into its unescaped tokens. Returns nil if it lacks the leading slash or has an invalid escape.
-    static func tokens(of pointer: String) -> [String]? {
+    package static func tokens(of pointer: String) -> [String]? {
         if pointer.isEmpty { return [] }
         guard pointer.utf8.first == UInt8(ascii: "/") else { return nil }
         var tokens: [String] = []
@@ -32,7 +30,8 @@ package enum JSONPointer {
         return tokens
     }
 
-    private static func unescaped(_ token: String) -> String? {
+    /// Returns nil if the token has an invalid escape.
+    package static func unescaped(_ token: String) -> String? {
         guard token.utf8.contains(UInt8(ascii: "~")) else { return token }
         var result = String.UnicodeScalarView()
         var scalars = token.unicodeScalars.makeIterator()
