@@ -42,7 +42,8 @@ public struct CivilDate: Hashable, Comparable, Sendable {
     /// Adds days, and clamps the result to the supported range.
     public func adding(days: Int) -> CivilDate {
         let (sum, isOverflow) = daysSinceEpoch.addingReportingOverflow(days)
-        return CivilDate(daysSinceEpoch: isOverflow ? (days < 0 ? .min : .max) : sum)
+        guard isOverflow else { return CivilDate(daysSinceEpoch: sum) }
+        return CivilDate(daysSinceEpoch: days < 0 ? .min : .max)
     }
 
     /// Adds months. If the resulting month is too short for this day, returns its last day.

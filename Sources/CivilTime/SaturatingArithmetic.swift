@@ -3,19 +3,22 @@ extension Int64 {
     /// Returns the sum, clamped to the range of `Int64`.
     func addingSaturated(_ other: Int64) -> Int64 {
         let (sum, isOverflow) = addingReportingOverflow(other)
-        return isOverflow ? (other < 0 ? .min : .max) : sum
+        guard isOverflow else { return sum }
+        return other < 0 ? .min : .max
     }
 
     /// Returns the difference, clamped to the range of `Int64`.
     func subtractingSaturated(_ other: Int64) -> Int64 {
         let (difference, isOverflow) = subtractingReportingOverflow(other)
-        return isOverflow ? (other < 0 ? .max : .min) : difference
+        guard isOverflow else { return difference }
+        return other < 0 ? .max : .min
     }
 
     /// Returns the product, clamped to the range of `Int64`.
     func multipliedSaturated(by other: Int64) -> Int64 {
         let (product, isOverflow) = multipliedReportingOverflow(by: other)
-        return isOverflow ? ((self < 0) == (other < 0) ? .max : .min) : product
+        guard isOverflow else { return product }
+        return (self < 0) == (other < 0) ? .max : .min
     }
 
     /// Divides and rounds towards negative infinity, so that times before and after 1970 round in the same direction.

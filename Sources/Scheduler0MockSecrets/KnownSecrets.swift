@@ -12,7 +12,8 @@ package struct KnownSecrets {
     package mutating func add(_ secret: String, replacement: String) {
         let bytes = Array(secret.utf8)
         let isMixed = bytes.contains(where: \.isLetter) && bytes.contains(where: \.isDigit)
-        let minimum = isMixed ? Self.shortest : bytes.allSatisfy(\.isLetter) ? 11 : 8
+        let shortestUnmixed = bytes.allSatisfy(\.isLetter) ? 11 : 8
+        let minimum = isMixed ? Self.shortest : shortestUnmixed
         let isDate = bytes.prefix(10).map { $0.isDigit ? 0x30 : $0 }.elementsEqual("0000-00-00".utf8)
         guard bytes.count >= minimum, !isDate else { return }
         replacements[bytes[...]] = Array(replacement.utf8)

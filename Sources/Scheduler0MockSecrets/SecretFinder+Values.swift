@@ -112,7 +112,8 @@ extension SecretFinder {
                 return place
             }
             if byte.isBlank || byte.isOne(of: "{}[],") {
-                open += byte.isOne(of: "{[") ? 1 : byte.isOne(of: "}]") ? -1 : 0
+                if byte.isOne(of: "{[") { open += 1 }
+                if byte.isOne(of: "}]") { open -= 1 }
                 place += 1
             } else if let key = key(at: place) {
                 name = self.name(of: key)?.isCertain == true ? .secret : .doubtful

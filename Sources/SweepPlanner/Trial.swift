@@ -88,7 +88,8 @@ package struct Trial {
     /// Returns the result for the test, and a second result if its handler failed every attempt of a run.
     func results(of variant: Variant) throws(MissingRun) -> [VariantResult] {
         // The pytest plugin makes threads take turns, so a race needs fewer tries there.
-        let tries = variant != .test(.webhookOverlap) ? 1 : passingRun.steps == nil ? Self.raceTries : 2
+        let overlapTries = passingRun.steps == nil ? Self.raceTries : 2
+        let tries = variant == .test(.webhookOverlap) ? overlapTries : 1
         var index = 0
         while index + 1 < tries, try !run(variant, index).hasFailed, try run(variant, index).trace.isApplied {
             index += 1

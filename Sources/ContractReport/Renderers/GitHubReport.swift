@@ -21,7 +21,7 @@ package struct GitHubReport: Sendable {
         let warnings = report.rankedFindings.filter { $0.severity == .warning }
         var lines = annotations("error", contractViolations) + annotations("warning", warnings)
         let words = ReportWords(report)
-        let level = report.hasFailed ? "error" : report.isInterrupted ? "warning" : "notice"
+        let level = words.byVerdict(failed: "error", interrupted: "warning", passed: "notice")
         lines.append(Self.command(level, title: words.verdict, words.summary + "; " + words.coverage))
         return lines.joined(separator: "\n") + "\n"
     }
@@ -50,9 +50,8 @@ package struct GitHubReport: Sendable {
     /// Markdown for `$GITHUB_STEP_SUMMARY`.
     package var stepSummary: String {
         let words = ReportWords(report)
-        var lines = [
-            "## \(report.hasFailed ? "❌" : report.isInterrupted ? "⚠️" : "✅") \(Self.inline(words.verdict))", "",
-        ]
+        let icon = words.byVerdict(failed: "❌", interrupted: "⚠️", passed: "✅")
+        var lines = ["## \(icon) \(Self.inline(words.verdict))", ""]
         lines += [Self.inline(words.title), "", Self.inline(words.summary), "", Self.inline(words.coverage), ""]
         lines += words.remarks.map { "- \(Self.inline($0))" } + [""]
         for finding in report.rankedFindings.prefix(Self.findingLimit) { lines += section(finding) }
@@ -95,7 +94,8 @@ package struct GitHubReport: Sendable {
         let words = ReportWords(report)
         let rows = report.coverage.rows.map { row in
             let cells = words.cells(row).map { cell in
-                !cell.isDocumented ? "**\(cell.text)**" : cell.isSeen ? cell.text : "_\(cell.text)_"
+                guard cell.isDocumented else { return "**\(cell.text)**" }
+                return cell.isSeen ? cell.text : "_\(cell.text)_"
             }
             let call = "\(row.method) \(row.path)"
             return "| \(Self.inline(row.operationID)) | \(Self.inline(call)) | \(cells.joined(separator: ", ")) |"

@@ -17,7 +17,7 @@ extension HTMLReport {
         let failed = checks.count { $0.outcome == .failed }
         let passed = checks.count { $0.outcome == .passed }
         let skipped = checks.count - failed - passed
-        let kind = failed > 0 ? "failed" : passed > 0 ? "passed" : "skipped"
+        let kind = if failed > 0 { "failed" } else if passed > 0 { "passed" } else { "skipped" }
         let tags = [("failed", failed), ("passed", passed), ("skipped", skipped)].filter { $0.1 > 0 }
             .map { "<b class=\"tag \($0.0)\">\($0.1) \($0.0)</b>" }
         let seconds = PlainText.decimal(checks.reduce(0) { $0 + $1.durationMilliseconds } / 1_000)

@@ -13,8 +13,13 @@ struct ReportWords {
 
     var verdict: String { "\(verdictWord): \(verdictReason)" }
 
-    /// An interrupted run that has failed is `RED`.
-    var verdictWord: String { report.hasFailed ? "RED" : report.isInterrupted ? "INTERRUPTED" : "GREEN" }
+    var verdictWord: String { byVerdict(failed: "RED", interrupted: "INTERRUPTED", passed: "GREEN") }
+
+    /// Chooses a value by the run's verdict. An interrupted run that has failed counts as failed.
+    func byVerdict<Value>(failed: Value, interrupted: Value, passed: Value) -> Value {
+        if report.hasFailed { return failed }
+        return report.isInterrupted ? interrupted : passed
+    }
 
     var verdictReason: String {
         guard let reason = report.whyRunsAreUnchecked, !report.isInterrupted else { return result }

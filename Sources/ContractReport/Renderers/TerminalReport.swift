@@ -31,7 +31,7 @@ package struct TerminalReport: Sendable {
             }
         }
         lines += [
-            words.summary, colored(words.verdict, report.hasFailed ? .red : report.isInterrupted ? .yellow : .green),
+            words.summary, colored(words.verdict, words.byVerdict(failed: .red, interrupted: .yellow, passed: .green)),
         ]
         return lines.joined(separator: "\n") + "\n"
     }

@@ -54,9 +54,13 @@ struct PastRun {
     var succeeded: Bool
     var attempts: UInt8
 
+    var state: String {
+        guard succeeded else { return "failed" }
+        return attempts > 1 ? "retried" : "success"
+    }
+
     var json: JSON {
-        let state = !succeeded ? "failed" : attempts > 1 ? "retried" : "success"
-        return ["at": .string(at.rfc3339()), "state": .string(state), "attempts": .int(Int64(attempts))]
+        ["at": .string(at.rfc3339()), "state": .string(state), "attempts": .int(Int64(attempts))]
     }
 }
 

@@ -72,7 +72,7 @@ package enum TimelineControl {
         // For each outcome, this holds the index of its latest mark, or -1 if it has none yet.
         var last = [-1, -1, -1]
         for run in runs {
-            let outcome = !run.succeeded ? 0 : run.attempts > 1 ? 2 : 1
+            let outcome = if !run.succeeded { 0 } else if run.attempts > 1 { 2 } else { 1 }
             let index = last[outcome]
             if index >= 0, run.at - marks[index].until <= step {
                 marks[index].until = run.at

@@ -50,7 +50,11 @@ final class FlaskRuns: JobSource {
         let columns = row.job(Column.self)
         func number(_ column: Column) -> Int64? {
             let json = (columns[column] as String?).flatMap(PythonJSON.read) ?? .null
-            return json.isNull ? nil : json.boolValue == nil ? json.intValue ?? .max : 1
+            switch json {
+            case .null: return nil
+            case .bool: return 1
+            default: return json.intValue ?? .max
+            }
         }
         let job = Job(
             id: columns[.id], function: columns[.func], args: columns[.args] ?? "[]", kwargs: columns[.kwargs] ?? "{}",

@@ -58,7 +58,8 @@ extension Recording {
         options.maxEvents = min(try start.number("maxEvents"), 1 << 40)
         options.seed = try start.read("seed") { seed -> WorldOptions.Seed? in
             if seed.objectValue != nil { return .document(seed, name: "the recording's seed") }
-            return seed == "quickstart" ? .quickstart : seed == "empty" ? .empty : nil
+            if seed == "quickstart" { return .quickstart }
+            return seed == "empty" ? .empty : nil
         }
         return options
     }

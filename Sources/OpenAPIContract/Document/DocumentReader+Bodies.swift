@@ -63,7 +63,8 @@ extension DocumentReader {
             finding(.uncheckedMediaType, content.part, "parameters of type \(content.key) are not checked")
         }
         let isJSON = content.map { MediaTypeName($0.key).isJSON } ?? false
-        let described = content == nil ? part["schema"] : (isJSON ? content?.part["schema"] : nil)
+        let contentSchema = isJSON ? content?.part["schema"] : nil
+        let described = content == nil ? part["schema"] : contentSchema
         return Parameter(
             name: name, location: location, isRequired: location == .path || flag(part, "required"), style: style,
             explodes: flag(part, "explode", standard: style == .form), isJSON: isJSON,

@@ -26,16 +26,21 @@ extension JSON {
     /// number.
     func compared(toNumber other: JSON) -> Int? {
         switch (self, other) {
-        case (.int(let left), .int(let right)): return left < right ? -1 : (left == right ? 0 : 1)
-        case (.double(let left), .double(let right)): return left < right ? -1 : (left == right ? 0 : 1)
+        case (.int(let left), .int(let right)): return Self.order(left, right)
+        case (.double(let left), .double(let right)): return Self.order(left, right)
         case (.int(let left), .double(let right)) where left.magnitude < 1 << 53:
-            return Double(left) < right ? -1 : (Double(left) == right ? 0 : 1)
+            return Self.order(Double(left), right)
         case (.double(let left), .int(let right)) where right.magnitude < 1 << 53:
-            return left < Double(right) ? -1 : (left == Double(right) ? 0 : 1)
+            return Self.order(left, Double(right))
         default:
             guard let left = DecimalNumber(self), let right = DecimalNumber(other) else { return nil }
-            return left < right ? -1 : (left == right ? 0 : 1)
+            return Self.order(left, right)
         }
+    }
+
+    private static func order<Number: Comparable>(_ left: Number, _ right: Number) -> Int {
+        if left < right { return -1 }
+        return left == right ? 0 : 1
     }
 
     /// Hashes the value consistently with `isSame(as:)`.

@@ -49,7 +49,8 @@ struct SchemaEvaluator {
 
     mutating func verdict(on value: JSON, _ schema: Int) -> Verdict {
         let isValid = check(value, schema)
-        return isExhausted ? .exhausted : (isValid ? .valid : .invalid)
+        if isExhausted { return .exhausted }
+        return isValid ? .valid : .invalid
     }
 
     /// Returns all violations. The evaluator must be in explaining mode.

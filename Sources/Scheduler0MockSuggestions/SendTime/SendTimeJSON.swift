@@ -88,9 +88,17 @@ struct SendTimeWriter {
         guard let moment = evaluation.recipients.first else { return "" }
         let today = moment.zone.civil(at: search.referenceTime).date
         let days = moment.dateTime.date.daysSinceEpoch - today.daysSinceEpoch
-        let day = days == 0 ? "Today" : days == 1 ? "Tomorrow" : moment.dayName
-        let hour = moment.dateTime.hour
-        return "\(day) \(hour < 12 ? "morning" : hour < 17 ? "afternoon" : "evening")"
+        let day =
+            switch days {
+            case 0: "Today"
+            case 1: "Tomorrow"
+            default: moment.dayName
+            }
+        switch moment.dateTime.hour {
+        case ..<12: return "\(day) morning"
+        case ..<17: return "\(day) afternoon"
+        default: return "\(day) evening"
+        }
     }
 
     /// One sentence: who is at work, who prefers the time, whether the sender is there.
@@ -183,10 +191,8 @@ struct SendTimeWriter {
     private func sendNow(_ evaluation: SendTimeEvaluation) -> JSON {
         let hundredths = isUrgent ? 100 : evaluation.score.hundredths
         let isRecommended = hundredths >= 70
-        let reason =
-            isUrgent
-            ? Self.urgentReason
-            : isRecommended ? "The current time is a good time to send." : "A better time to send is coming up."
+        let timing = isRecommended ? "The current time is a good time to send." : "A better time to send is coming up."
+        let reason = isUrgent ? Self.urgentReason : timing
         return [
             "recommended": .bool(isRecommended), "score": decimal(Double(hundredths) / 100),
             "reason": .string(reason), "recipient_local_times": recipientTimes(evaluation),

@@ -35,9 +35,15 @@ struct WrittenTime {
         else { return nil }
         let numbers = fields.compactMap { Self.digits($0) }
         guard numbers.count == fields.count else { return nil }
+        let precision: TemporalPrecision =
+            switch numbers.count {
+            case 1: .hour
+            case 2: .minute
+            default: .second
+            }
         clock = ClockTime(
             hour: numbers[0], minute: numbers.count > 1 ? numbers[1] : 0, second: numbers.count > 2 ? numbers[2] : 0,
-            precision: numbers.count == 1 ? .hour : numbers.count == 2 ? .minute : .second)
+            precision: precision)
         self.isAfternoon = isAfternoon
         hasMinutes = numbers.count > 1
         separator = hasMinutes ? String(mark) : ""

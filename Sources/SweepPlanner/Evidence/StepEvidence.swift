@@ -36,7 +36,8 @@ struct StepEvidence {
         if step.crashed == true || step.uncaught.map(ErrorTypes.programming.contains) == true { return .crash }
         if step.raised == true || step.exitCode ?? 0 != 0 { return .error }
         if let status = step.status, status >= 500 || status != before?.status {
-            return status == 404 ? .notFound : status >= 400 ? .error : .changed
+            if status == 404 { return .notFound }
+            return status >= 400 ? .error : .changed
         }
         if let usualWords = before?.words, step.words?.isSubset(of: usualWords) == false { return .changed }
         return hasOtherFlags(step, countingNull: true) ? .changed : .asUsual

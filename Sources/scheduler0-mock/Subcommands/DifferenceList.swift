@@ -16,13 +16,14 @@ struct DifferenceList: ParsableCommand {
     private static var list: String {
         Quirk.allCases.map { quirk in
             let facts = quirk.facts
+            let warns = facts.isReported ? "yes" : "never"
             return """
                 \(quirk.name)
                   documented   \(facts.documents)
                   real server  \(facts.server)
                   advice       \(facts.instead)
                   evidence     \(facts.evidence.summary)
-                  warns        \(quirk.isWarningOnly ? "under both profiles" : facts.isReported ? "yes" : "never")
+                  warns        \(quirk.isWarningOnly ? "under both profiles" : warns)
 
                 """
         }.joined()

@@ -60,7 +60,8 @@ struct OtherJobData {
             return "\(Self.blank(generatedID: token).dropLast(String(id).count))\(id)"
         }
         return Self.runs(in: token) { [$0.isLetter, $0.isNumber] }.map { run in
-            run.allSatisfy(\.isNumber) ? String(id) : run.allSatisfy(\.isLetter) ? "other" : String(run)
+            if run.allSatisfy(\.isNumber) { return String(id) }
+            return run.allSatisfy(\.isLetter) ? "other" : String(run)
         }.joined()
     }
 

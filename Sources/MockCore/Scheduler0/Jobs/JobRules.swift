@@ -79,7 +79,8 @@ struct JobRules {
         let place = "\(sent.place)/spec"
         if isSent, isAcceptedThere != (secondsFirst != nil) {
             let words = "spec `\(text)`: the real server \(isAcceptedThere ? "accepts" : "rejects") this spelling"
-            let status = !isAcceptedThere ? 400 : sent.isNew ? 202 : 200
+            let success = sent.isNew ? 202 : 200
+            let status = isAcceptedThere ? success : 400
             _ = api.isOnElseReport(.cronLibrarySyntax, when: .status(status), at: place, words)
         } else if isSent || sent.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
             // For an inactive job it only matters whether the spec is accepted.
