@@ -19,8 +19,20 @@ final class EarlyWebhooks {
     /// The number of runs that are due and wait for the outcome of a logged webhook.
     private(set) var waitingRuns = 0
 
+    /// Sends the webhook that has to precede this response, if there is one. Returns the response, or a 500 if the
+    /// database has failed, because a test must not pass without the fault that it has asked for.
+    func send(before response: HTTPResponse, through actor: isolated WorldActor) async -> HTTPResponse {
+        do {
+            if let early = try actor.turn.world.earlyWebhook(before: response) { await send(early, through: actor) }
+            return response
+        } catch {
+            defer { actor.logFailures() }
+            return actor.turn.world.response(toInternalError: error)
+        }
+    }
+
     /// Returns when the receiver has responded, or after `longestHold`. The delivery then continues in the background.
-    func send(_ early: EarlyWebhook, through actor: isolated WorldActor) async {
+    private func send(_ early: EarlyWebhook, through actor: isolated WorldActor) async {
         var urgent = early.delivery.twin.setting(Delivery.urgentHeader, to: "true")
         // The world has given it no ID, and a recording needs a different one for each webhook under way.
         while !unanswered.insert(urgent.id).inserted { urgent.id -= 1 }

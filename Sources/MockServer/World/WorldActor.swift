@@ -54,17 +54,12 @@ actor WorldActor {
     func handle(_ request: APIRequest) async -> HTTPResponse {
         await moves.gate.pass()
         let input = begin(.api(request.call))
-        var response = await resolve(writes: request.call.method != "GET") {
+        let handled = await resolve(writes: request.call.method != "GET") {
             $0.world.handle(request, wall: $0.wall)
         } afterTimeout: {
             world.giveUp(request.call, after: $0, wall: wall)
         }
-        do {
-            if let early = try world.earlyWebhook(before: response) { await earlyWebhooks.send(early, through: self) }
-        } catch {
-            response = world.response(toInternalError: error)
-            logFailures()
-        }
+        let response = await earlyWebhooks.send(before: handled, through: self)
         return hooks.finish(input, response, in: turn)
     }
 
