@@ -82,11 +82,11 @@ extension CronExpression {
         guard reader.isAtEnd else { return nil }
         if step == nil, last == nil { last = first }
         try check(String(text), first: first, last: last, step: step, range: field.range)
-        var shown = first.map(String.init) ?? "*"
-        if let last, last != first { shown += "-\(last)" }
-        if let step { shown += "/\(step)" }
+        var formatted = first.map(String.init) ?? "*"
+        if let last, last != first { formatted += "-\(last)" }
+        if let step { formatted += "/\(step)" }
         let range = (first ?? field.range.lowerBound, last ?? field.range.upperBound)
-        return CronExpression(text: shown, numbers: .steps(first: range.0, last: range.1, step: step ?? 1))
+        return CronExpression(text: formatted, numbers: .steps(first: range.0, last: range.1, step: step ?? 1))
     }
 
     /// Validates the bounds and the step. The order of the checks decides which of several errors the client sees.

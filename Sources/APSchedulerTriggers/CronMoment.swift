@@ -3,38 +3,38 @@ import CivilTime
 /// A candidate time in the search for a cron trigger's next run.
 struct CronMoment {
     let time: ZonedTime
-    private let face: CivilDateTime
+    private let local: CivilDateTime
 
     init(_ time: ZonedTime) {
         self.time = time
-        face = CivilDateTime(clockSeconds: time.faceMicroseconds.flooredQuotient(by: 1_000_000))
+        local = CivilDateTime(clockSeconds: time.localMicroseconds.flooredQuotient(by: 1_000_000))
     }
 
-    var year: Int { face.date.year }
+    var year: Int { local.date.year }
 
-    var daysInMonth: Int { CivilDate.daysInMonth(face.date.month, year: year) }
+    var daysInMonth: Int { CivilDate.daysInMonth(local.date.month, year: year) }
 
     /// The weekday of the first day of the month. Monday is 0.
-    var weekdayOfFirst: Int { (weekday - face.date.day + 36) % 7 }
+    var weekdayOfFirst: Int { (weekday - local.date.day + 36) % 7 }
 
-    private var weekday: Int { (face.date.weekday + 6) % 7 }
+    private var weekday: Int { (local.date.weekday + 6) % 7 }
 
     func value(of field: CronTrigger.Field) -> Int {
         switch field {
         case .year: year
-        case .month: face.date.month
-        case .day: face.date.day
+        case .month: local.date.month
+        case .day: local.date.day
         case .week: week
         case .dayOfWeek: weekday
-        case .hour: face.hour
-        case .minute: face.minute
-        case .second: face.second
+        case .hour: local.hour
+        case .minute: local.minute
+        case .second: local.second
         }
     }
 
     /// The ISO week number. A week belongs to the year that contains its Thursday.
     private var week: Int {
-        let thursday = face.date.adding(days: 3 - weekday)
+        let thursday = local.date.adding(days: 3 - weekday)
         let firstDay = CivilDate.daysSinceEpoch(year: thursday.year, month: 1, day: 1)
         return (thursday.daysSinceEpoch - firstDay) / 7 + 1
     }
@@ -42,7 +42,7 @@ struct CronMoment {
     /// Sets a field of the local time, and resets the less significant fields. A week or a weekday cannot be set
     /// directly, so for those this advances by one day.
     func setting(_ field: CronTrigger.Field, to number: Int) -> CronMoment? {
-        let (date, hour, minute) = (face.date, face.hour, face.minute)
+        let (date, hour, minute) = (local.date, local.hour, local.minute)
         let set =
             switch field {
             case .year: CivilDateTime(year: number, month: 1, day: 1)
@@ -54,14 +54,14 @@ struct CronMoment {
             case .second: CivilDateTime(date: date, hour: hour, minute: minute, second: number)
             }
         guard let set else { return beginningOfNext(unitAround: field) }
-        return ZonedTime(face: set.clockSeconds * 1_000_000, isSecondPass: time.isSecondPass, clock: time.clock)
+        return ZonedTime(local: set.clockSeconds * 1_000_000, isSecondPass: time.isSecondPass, clock: time.clock)
             .map(CronMoment.init)
     }
 
     /// Advances to the start of the next unit that contains `field`, such as the next hour for the minute field. It
     /// adds elapsed time instead of setting the local time. Returns nil after the year 9999.
     func beginningOfNext(unitAround field: CronTrigger.Field) -> CronMoment? {
-        let date = face.date
+        let date = local.date
         let midnight = CivilDateTime(date: date)?.clockSeconds ?? 0
         let next: Int64
         switch field {
@@ -69,10 +69,10 @@ struct CronMoment {
         case .month: next = Int64(CivilDate.daysSinceEpoch(year: year + 1, month: 1, day: 1)) * 86_400
         case .day: next = midnight + Int64(daysInMonth - date.day + 1) * 86_400
         case .week, .dayOfWeek, .hour: next = midnight + 86_400
-        case .minute: next = midnight + Int64(face.hour + 1) * 3600
-        case .second: next = midnight + Int64(face.hour * 60 + face.minute + 1) * 60
+        case .minute: next = midnight + Int64(local.hour + 1) * 3600
+        case .second: next = midnight + Int64(local.hour * 60 + local.minute + 1) * 60
         }
-        let wait = next * 1_000_000 - time.faceMicroseconds
+        let wait = next * 1_000_000 - time.localMicroseconds
         return ZonedTime(sinceEpoch: time.microsecondsSinceEpoch + wait, clock: time.clock).map(CronMoment.init)
     }
 }

@@ -24,11 +24,11 @@ extension ZonedTime {
             offset = try Self.offset(&reader)
             guard reader.isAtEnd else { throw .noDate }
         }
-        let seconds = try Self.faceSeconds(
+        let seconds = try Self.localSeconds(
             year: year, month: month, day: day, hour: time.hour, minute: time.minute, second: time.second)
         let clock = offset.map(Clock.offset) ?? clock
         guard
-            let read = ZonedTime(face: seconds * 1_000_000 + Int64(time.microsecond), clock: clock)?.existing
+            let read = ZonedTime(local: seconds * 1_000_000 + Int64(time.microsecond), clock: clock)?.existing
         else { throw .yearOutOfRange(year) }
         self = read
     }
@@ -37,7 +37,7 @@ extension ZonedTime {
     package var existing: ZonedTime? { on(clock) }
 
     /// Converts a local date and time to seconds since 1970-01-01T00:00:00. Throws for the first invalid component.
-    package static func faceSeconds(
+    package static func localSeconds(
         year: Int, month: Int, day: Int, hour: Int = 0, minute: Int = 0, second: Int = 0
     ) throws(TriggerError) -> Int64 {
         guard (1...9999).contains(year) else { throw .yearOutOfRange(year) }

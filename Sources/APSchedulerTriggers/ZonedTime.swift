@@ -14,49 +14,49 @@ package struct ZonedTime: Hashable, Sendable {
 
     package let clock: Clock
     /// The local time, as microseconds since 1970-01-01T00:00:00.
-    package let faceMicroseconds: Int64
+    package let localMicroseconds: Int64
     /// Whether this is the second occurrence of a local time after the clocks go back, like Python's `fold`.
     package let isSecondPass: Bool
 
-    static let faces: ClosedRange<Int64> = -62_135_596_800_000_000...253_402_300_799_999_999
+    static let validRange: ClosedRange<Int64> = -62_135_596_800_000_000...253_402_300_799_999_999
 
     /// Returns nil outside the years 1 to 9999. A local time that a clock change skips is kept unchanged.
-    package init?(face microseconds: Int64, isSecondPass: Bool = false, clock: Clock) {
-        guard Self.faces.contains(microseconds) else { return nil }
+    package init?(local microseconds: Int64, isSecondPass: Bool = false, clock: Clock) {
+        guard Self.validRange.contains(microseconds) else { return nil }
         self.clock = clock
         self.isSecondPass = isSecondPass
-        faceMicroseconds = microseconds
+        localMicroseconds = microseconds
     }
 
     /// Converts microseconds since the epoch to a local time. Returns nil outside the years 1 to 9999.
     package init?(sinceEpoch microseconds: Int64, clock: Clock) {
-        guard Self.faces.contains(microseconds) else { return nil }
+        guard Self.validRange.contains(microseconds) else { return nil }
         let seconds = microseconds.flooredQuotient(by: 1_000_000)
         switch clock {
         case .offset(let offset):
-            self.init(face: microseconds + Int64(offset) * 1_000_000, clock: clock)
+            self.init(local: microseconds + Int64(offset) * 1_000_000, clock: clock)
         case .zone(let zone):
             let period = zone.period(at: seconds)
-            let face = seconds + period.offsetSeconds
+            let local = seconds + period.offsetSeconds
             self.init(
-                face: microseconds + period.offsetSeconds * 1_000_000, isSecondPass: face < period.firstNewClock,
+                local: microseconds + period.offsetSeconds * 1_000_000, isSecondPass: local < period.firstNewClock,
                 clock: clock)
         }
     }
 
     /// Microseconds since the epoch. A local time that a clock change skips uses the offset from before the change.
-    package var microsecondsSinceEpoch: Int64 { faceMicroseconds - Int64(offsetSeconds) * 1_000_000 }
+    package var microsecondsSinceEpoch: Int64 { localMicroseconds - Int64(offsetSeconds) * 1_000_000 }
 
     /// The offset from UTC, in seconds.
     package var offsetSeconds: Int {
         switch clock {
         case .offset(let seconds): return seconds
         case .zone(let zone):
-            let face = faceMicroseconds.flooredQuotient(by: 1_000_000)
-            switch zone.resolve(CivilDateTime(clockSeconds: face)) {
-            case .unique(let instant): return Int(face - instant.secondsRoundedDown)
+            let local = localMicroseconds.flooredQuotient(by: 1_000_000)
+            switch zone.resolve(CivilDateTime(clockSeconds: local)) {
+            case .unique(let instant): return Int(local - instant.secondsRoundedDown)
             case .overlap(let first, let second):
-                return Int(face - (isSecondPass ? second : first).secondsRoundedDown)
+                return Int(local - (isSecondPass ? second : first).secondsRoundedDown)
             case .gap(let change): return zone.offsetSeconds(at: isSecondPass ? change : change - .seconds(1))
             }
         }
@@ -67,12 +67,12 @@ package struct ZonedTime: Hashable, Sendable {
 
     /// Adds to the local time and ignores clock changes, as Python's `datetime + timedelta` does.
     func setForward(microseconds: Int64) -> ZonedTime? {
-        ZonedTime(face: faceMicroseconds + microseconds, isSecondPass: isSecondPass, clock: clock)
+        ZonedTime(local: localMicroseconds + microseconds, isSecondPass: isSecondPass, clock: clock)
     }
 
     /// This time, rounded up to a whole second.
     var roundedUp: ZonedTime? {
-        let fraction = faceMicroseconds.flooredRemainder(by: 1_000_000)
+        let fraction = localMicroseconds.flooredRemainder(by: 1_000_000)
         return fraction == 0 ? self : ZonedTime(sinceEpoch: microsecondsSinceEpoch + 1_000_000 - fraction, clock: clock)
     }
 }
@@ -81,7 +81,7 @@ extension ZonedTime: Comparable {
     /// As in Python, times in the same zone compare by local time, even in a repeated hour. Others compare by instant.
     package static func < (left: ZonedTime, right: ZonedTime) -> Bool {
         left.clock == right.clock
-            ? left.faceMicroseconds < right.faceMicroseconds
+            ? left.localMicroseconds < right.localMicroseconds
             : left.microsecondsSinceEpoch < right.microsecondsSinceEpoch
     }
 }
@@ -90,11 +90,11 @@ extension ZonedTime: CustomStringConvertible {
     /// The time in ISO 8601, such as `2031-05-06T07:08:09.250000+02:00`. A fraction has six digits, and is omitted if
     /// it is zero. The offset includes seconds if it has any.
     package var description: String {
-        let fraction = faceMicroseconds.flooredRemainder(by: 1_000_000)
-        let face = CivilDateTime(clockSeconds: faceMicroseconds.flooredQuotient(by: 1_000_000))
+        let fraction = localMicroseconds.flooredRemainder(by: 1_000_000)
+        let local = CivilDateTime(clockSeconds: localMicroseconds.flooredQuotient(by: 1_000_000))
         let offset = offsetSeconds
         let distance = abs(offset)
-        var text = "\(face)"
+        var text = "\(local)"
         if fraction != 0 { text += "." + String(String(1_000_000 + fraction).dropFirst()) }
         text += (offset < 0 ? "-" : "+") + Self.twoDigits(distance / 3600) + ":" + Self.twoDigits(distance / 60 % 60)
         if distance % 60 != 0 { text += ":" + Self.twoDigits(distance % 60) }

@@ -46,9 +46,9 @@ struct YearlyRule {
 
     /// Returns the year's two transitions in chronological order.
     func changes(in year: Int) -> [(second: Int64, offset: Int64)] {
-        let there = (second: start.clockSeconds(in: year) - standard, offset: daylight)
+        let forward = (second: start.clockSeconds(in: year) - standard, offset: daylight)
         let back = (second: end.clockSeconds(in: year) - daylight, offset: standard)
-        return there.second < back.second ? [there, back] : [back, there]
+        return forward.second < back.second ? [forward, back] : [back, forward]
     }
 }
 

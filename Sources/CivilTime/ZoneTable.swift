@@ -33,13 +33,13 @@ final class ZoneTable: Sendable {
     private init(identifier: String, changes: [(second: Int64, offset: Int64)], repeated: Int64) {
         self.identifier = identifier
         self.repeated = repeated
-        var shownBefore = Int64.min / 2
+        var latestLocalTime = Int64.min / 2
         periods = changes.indices.map { index in
             let (start, offset) = changes[index]
             let end = index + 1 < changes.count ? changes[index + 1].second : .max / 2
-            defer { shownBefore = max(shownBefore, end + offset) }
+            defer { latestLocalTime = max(latestLocalTime, end + offset) }
             return ZonePeriod(
-                start: start, end: end, offsetSeconds: offset, firstNewClock: max(start + offset, shownBefore))
+                start: start, end: end, offsetSeconds: offset, firstNewClock: max(start + offset, latestLocalTime))
         }
     }
 

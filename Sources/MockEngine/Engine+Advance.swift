@@ -85,7 +85,7 @@ extension Engine {
         let jobs = try db.count(
             "SELECT COUNT(*) FROM schedules WHERE source = ? AND due_at <= ?", [Source.number, target])
         // If the jobs cannot exceed `enough` even at their maximum rate, as in most advances, skip the exact count.
-        let (bound, overflows) = jobs.multipliedReportingOverflow(by: (seconds + 1) * Source.mostRunsASecond)
+        let (bound, overflows) = jobs.multipliedReportingOverflow(by: (seconds + 1) * Source.maximumRunsPerSecond)
         if !overflows, bound <= Int64(enough) { return Int(bound) }
         var count = 0
         var cache = PerScheduleCache<Int>()

@@ -12,7 +12,7 @@ package protocol JobSource: AnyObject {
     /// Identifies this API in the column `schedules.source`.
     static var number: Int64 { get }
     /// The maximum number of runs that one job can have in a second. It lets most advances skip counting their runs.
-    static var mostRunsASecond: Int64 { get }
+    static var maximumRunsPerSecond: Int64 { get }
 
     /// Converts the engine's number for a job to the job's ID in its API.
     func name(of job: Int64) throws -> JSON

@@ -86,7 +86,7 @@ extension AsyncTask {
                 if let ids = try? JSONDecoder().decode(RepeatedOutput.self, from: json).data {
                     "the server ran the task again, so the jobs \(ids) exist and may each have a duplicate"
                 } else {
-                    "the task's output: \(DecodingWords.words(for: error))"
+                    "the task's output: \(DecodingWords.message(for: error))"
                 }
             throw .undecodable(status: 200, reason: reason, body: output)
         }

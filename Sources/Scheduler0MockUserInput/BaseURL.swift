@@ -13,14 +13,14 @@ package struct BaseURL: Hashable, Sendable {
 
     package init(_ text: String) throws(InputError) {
         // What precedes an @ may be a password, and a query may hold a token.
-        let shown = (text.lastIndex(of: "@").map { "***" + text[$0...] } ?? text).prefix { $0 != "?" }
+        let masked = (text.lastIndex(of: "@").map { "***" + text[$0...] } ?? text).prefix { $0 != "?" }
         var url = URLParts(text)
         let isPlain = url.hostAndPort?.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F } == true
         let port = url.port.flatMap { $0.isEmpty ? nil : $0 } ?? "80"
         guard isPlain, url.isHTTP, url.host?.isEmpty == false, UInt16(port) ?? 0 > 0
-        else { throw InputError("'\(shown)' is not an http or https URL such as http://127.0.0.1:7070") }
+        else { throw InputError("'\(masked)' is not an http or https URL such as http://127.0.0.1:7070") }
         guard url.query == nil, url.fragment == nil else {
-            throw InputError("'\(shown)' has a query or fragment; expected a base URL such as http://127.0.0.1:7070")
+            throw InputError("'\(masked)' has a query or fragment; expected a base URL such as http://127.0.0.1:7070")
         }
         var path = url.target
         while path.hasSuffix("/") { path.removeLast() }

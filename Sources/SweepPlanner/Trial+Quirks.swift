@@ -1,7 +1,7 @@
 /// Finds the quirks of the real server under which a test fails.
 extension Trial {
     /// The maximum number of quirks that are reported for one test. Finding each takes a bisection of several reruns.
-    private static let mostQuirksPerTest = 3
+    private static let maximumQuirksPerTest = 3
 
     func quirkResults() throws(MissingRun) -> [VariantResult] {
         var candidates = candidateQuirks.filter { !skipped.contains(.realServer(quirks: [$0])) }
@@ -15,7 +15,7 @@ extension Trial {
             }
             found += try results(of: .realServer(quirks: culprits))
             candidates.removeAll(where: culprits.contains)
-            if candidates.isEmpty || found.count >= Self.mostQuirksPerTest { break }
+            if candidates.isEmpty || found.count >= Self.maximumQuirksPerTest { break }
             remaining = .realServer(quirks: candidates)
         } while try isAffected(by: remaining)
         return found
@@ -29,11 +29,13 @@ extension Trial {
 
     /// The quirks to try, likeliest first: those that the passing run was warned of, then those that never warn.
     private var candidateQuirks: [String] {
-        let met = Set(passing.calls.flatMap { $0.quirks ?? [] })
+        let triggered = Set(passing.calls.flatMap { $0.quirks ?? [] })
         let fixed = Set(passing.fixedQuirks ?? [])
         let open = catalogue.quirks.filter { !fixed.contains($0.name) }
-        let others = open.filter { !met.contains($0.name) }
-        return (open.filter { met.contains($0.name) } + others.filter { !$0.isReported } + others.filter(\.isReported))
+        let others = open.filter { !triggered.contains($0.name) }
+        return
+            (open.filter { triggered.contains($0.name) } + others.filter { !$0.isReported }
+            + others.filter(\.isReported))
             .map(\.name)
     }
 
@@ -46,7 +48,7 @@ extension Trial {
         func fails(_ count: Int) throws(MissingRun) -> Bool {
             try isAffected(by: .realServer(quirks: Array(rest.prefix(count)) + needed))
         }
-        while !rest.isEmpty, needed.count < Self.mostQuirksPerTest {
+        while !rest.isEmpty, needed.count < Self.maximumQuirksPerTest {
             var passes = 0
             var bound = 1
             while bound < rest.count, try !fails(bound) { (passes, bound) = (bound, min(bound * 4, rest.count)) }

@@ -8,7 +8,7 @@ extension Trial {
         result.wasRetried = call.map { trace.repeats($0, unlike: passing) }
         result.failsFrom = firstFailingDate(of: variant, verdict, among: runs)
         guard [.finding, .risk, .reported, .unnoticed].contains(verdict.outcome) else { return result }
-        result.event = variant.words(route: call?.route, catalogue)
+        result.event = variant.title(route: call?.route, catalogue)
         result.reason = verdict.reason
         result.remedy = variant.remedy(route: call?.route, catalogue)
         let caller = call?.caller ?? trace.failedDependency?.call.caller ?? likeliestCall(of: variant)?.caller

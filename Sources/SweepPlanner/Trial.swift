@@ -94,8 +94,8 @@ package struct Trial {
         while index + 1 < tries, try !run(variant, index).hasFailed, try run(variant, index).trace.isApplied {
             index += 1
         }
-        let (verdict, shown) = try confirmedVerdict(of: variant, at: index)
-        let result = self.result(variant, verdict, shown)
+        let (verdict, evidence) = try confirmedVerdict(of: variant, at: index)
+        let result = self.result(variant, verdict, evidence)
         guard ![.finding, .flaky, .notReached].contains(verdict.outcome), let crash = try handlerResult(of: variant)
         else { return [result] }
         return [result, crash]

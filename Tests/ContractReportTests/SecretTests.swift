@@ -31,8 +31,8 @@ struct SecretTests {
         ("next=http%3A%2F%2Fu%3Ap%40h&user%5Bpassword%5D=x", "next=http%3A%2F%2F***%40h&user%5Bpassword%5D=***"),
         (#"string "postgres://app:cut-sho…""#, #"string "postgres://***…""#),
     ])
-    func bodiesLoseTheirSecrets(_ text: String, _ shown: String) {
-        #expect(SecretMask.shown(text: text) == shown)
+    func bodiesLoseTheirSecrets(_ text: String, _ masked: String) {
+        #expect(SecretMask.masked(text: text) == masked)
     }
 
     @Test(arguments: [
@@ -40,8 +40,8 @@ struct SecretTests {
         ("Authorization", "Basic dXNlcjpwYXNz", "Basic ***"), ("authorization", "opaque", "***"),
         ("Set-Cookie", "a=b; Path=/", "***"), ("X-Account-ID", "123", "123"), ("ETag", "x", "x"),
     ])
-    func headersLoseTheirSecrets(_ name: String, _ value: String, _ shown: String) {
-        #expect(SecretMask.shown(value, of: name) == shown)
+    func headersLoseTheirSecrets(_ name: String, _ value: String, _ masked: String) {
+        #expect(SecretMask.masked(value, of: name) == masked)
     }
 
     @Test(arguments: [
@@ -50,8 +50,8 @@ struct SecretTests {
         ("/?jwt=a&pwd=b&hmac=c&code=d&v=2", "/?jwt=***&pwd=***&hmac=***&code=***&v=2"),
         ("http://u:p/w@h/", "http://***@h/"), ("http://[::1]:80/a@b", "http://[::1]:80/a@b"),
     ])
-    func urlsLoseTheirSecrets(_ url: String, _ shown: String) {
-        #expect(SecretMask.shown(url: url) == shown)
+    func urlsLoseTheirSecrets(_ url: String, _ masked: String) {
+        #expect(SecretMask.masked(url: url) == masked)
     }
 
     @Test(arguments: [
@@ -80,14 +80,14 @@ struct SecretTests {
         ("token: tk-5f1 # old\npath: /tk-5f1", "token: ***\npath: /***"),
         (#"{"auth":{"a":"ada@shop.invalid"},"b":"ada@shop.invalid"}"#, #"{"auth":{"a":"***"},"b":"ada@shop.invalid"}"#),
     ])
-    func aValueIsMaskedWholeAndItsNeighboursStay(_ text: String, _ shown: String) {
-        #expect(SecretMask.shown(text: text) == shown)
+    func aValueIsMaskedWholeAndItsNeighboursStay(_ text: String, _ masked: String) {
+        #expect(SecretMask.masked(text: text) == masked)
     }
 
     @Test func aTextThatIsCutAnywhereShowsNoSecret() {
         let text =
             #"{"a":"{\"token\":[\"QQ\\\"QQ\",{\"b\":\"QQ\"}]}","c":"x?key=QQ%51&pwd='QQ QQ'","Password":"\u0051QQ"}"#
-        for end in text.indices { #expect(!SecretMask.shown(text: String(text[...end])).contains("Q")) }
+        for end in text.indices { #expect(!SecretMask.masked(text: String(text[...end])).contains("Q")) }
     }
 
     /// Each would take minutes, or overflow the stack, if a part of the text were read again for each repetition.
@@ -98,6 +98,6 @@ struct SecretTests {
     ])
     func longRepetitionsAreReadOnce(_ piece: String) {
         let text = String(repeating: piece, count: 20_000)
-        #expect(SecretMask.shown(text: "password=x\na\n" + text).hasPrefix("password=***\n"))
+        #expect(SecretMask.masked(text: "password=x\na\n" + text).hasPrefix("password=***\n"))
     }
 }

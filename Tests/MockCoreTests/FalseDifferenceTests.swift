@@ -127,7 +127,7 @@ import WireJSON
         let body: JSON = ["name": "n", "type": "my_local_box", "command": "true", "createdBy": "t"]
         #expect(test.call("POST", "/executors", body).differences.map(\.name) == ["any-executor-type"])
         #expect(test.control("GET", "state").json == before)
-        #expect(test.world.metQuirks == [])
+        #expect(test.world.triggeredQuirks == [])
     }
 }
 

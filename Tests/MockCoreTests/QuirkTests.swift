@@ -21,9 +21,9 @@ import WireJSON
         #expect(here != there)
         #expect(documented.differences.contains(quirk.name) == quirk.facts.isReported, "\(documented.differences)")
         #expect(!real.differences.contains(quirk.name))
-        #expect(documented.world.metQuirks == [])
+        #expect(documented.world.triggeredQuirks == [])
         // The failure report finds these two in the responses.
-        if ![.zeroDates, .lastExecutionUnset].contains(quirk) { #expect(real.world.metQuirks == [quirk]) }
+        if ![.zeroDates, .lastExecutionUnset].contains(quirk) { #expect(real.world.triggeredQuirks == [quirk]) }
     }
 
     @Test func aPortableClientGetsNoDifferences() throws {

@@ -37,7 +37,7 @@ import WireJSON
 
     /// Each store has had one schema change, so SQLite's schema cookie cannot distinguish them.
     @Test func storesWithDifferentIndexesKeepTheirOwnSchemas() throws {
-        let stores = try (0...Connections.mostIdle + 2).map { _ in try Store(path: nil, blank) }
+        let stores = try (0...Connections.maximumIdle + 2).map { _ in try Store(path: nil, blank) }
         for (number, store) in stores.enumerated() {
             try store.access { try $0.script("CREATE INDEX index\(number) ON notes(text)") }
         }
@@ -48,7 +48,7 @@ import WireJSON
 
     /// A temporary table lives as long as its connection.
     @Test func storesWithIndexesKeepTheirConnections() throws {
-        let stores = try (0..<Connections.mostIdle * 2).map { _ in try Store(path: nil, blank) }
+        let stores = try (0..<Connections.maximumIdle * 2).map { _ in try Store(path: nil, blank) }
         for store in stores { try store.access { try $0.script("CREATE INDEX own ON notes(text)") } }
         for store in stores { try store.access { try $0.script("CREATE TEMP TABLE mark (id)") } }
         let marks = "SELECT COUNT(*) FROM temp.sqlite_master"
@@ -58,8 +58,8 @@ import WireJSON
     }
 
     @Test func reservationsAreLimitedAndGivenBack() {
-        var held = (0...Connections.mostReservations).compactMap { _ in blank.connections.reserve() }
-        #expect(held.count == Connections.mostReservations)
+        var held = (0...Connections.maximumReservations).compactMap { _ in blank.connections.reserve() }
+        #expect(held.count == Connections.maximumReservations)
         held.removeLast()
         #expect(blank.connections.reserve() != nil)
         withExtendedLifetime(held) {}

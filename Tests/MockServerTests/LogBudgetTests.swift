@@ -10,7 +10,7 @@ import Testing
     }
 
     @Test func theLeastRecentlyWrittenLogsAreEvicted() {
-        let budget = LogBudget(mostRows: 20_000)
+        let budget = LogBudget(maximumRows: 20_000)
         let records = (0..<20).map { _ in BoundedLog<Row>(in: budget) }
         for record in records { for _ in 0..<3 { _ = record.append(Row(bytes: 10 << 20)) } }
         let left = records.map(\.all.count)
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test func aDeallocatedLogDoesNotCountTowardsTheBudget() {
-        let budget = LogBudget(mostRows: 20_000)
+        let budget = LogBudget(maximumRows: 20_000)
         let first = BoundedLog<Row>(in: budget)
         _ = first.append(Row(bytes: 1 << 20))
         for _ in 0..<100 { _ = BoundedLog<Row>(in: budget).append(Row(bytes: 30 << 20)) }

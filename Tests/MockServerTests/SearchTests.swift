@@ -103,7 +103,7 @@ struct SearchTests {
     }
 
     @Test func aCancelledSearchStopsAndNoRowIsMaskedTwice() async throws {
-        let log = BoundedLog<Row>(in: LogBudget(mostRows: 10))
+        let log = BoundedLog<Row>(in: LogBudget(maximumRows: 10))
         let masked = Mutex(0)
         for _ in 1...10 { _ = log.append(Row { masked.withLock { $0 += 1 } }) }
         let request = HTTPRequest(method: "GET", path: "/requests", query: [(name: "search", value: "get tea 200")])

@@ -68,12 +68,12 @@ extension ClientConnection {
         }
     }
 
-    private static func fault(_ error: (any Error)?, _ words: String) -> UpstreamFault {
+    private static func fault(_ error: (any Error)?, _ message: String) -> UpstreamFault {
         switch error {
-        case nil: .brokenOff(words)
-        case HTTPParserError.invalidEOFState?: .brokenOff(words)
+        case nil: .brokenOff(message)
+        case HTTPParserError.invalidEOFState?: .brokenOff(message)
         case let error as HTTPParserError: .unreadable("\(error)")
-        case let error?: .brokenOff("\(words): \(NetworkErrorWords.describe(error))")
+        case let error?: .brokenOff("\(message): \(NetworkErrorWords.describe(error))")
         }
     }
 

@@ -40,15 +40,15 @@ struct LocalResponse {
             faults.append("expected \(undocumented.expected), found \(undocumented.found)")
         }
         let mask = ExchangeMask(exchange)
-        let shown = faults.map { mask.shown($0) }
-        let call = "\(exchange.method) \(mask.shown(exchange.path))"
-        let message = "contract proxy: \(call) returned \(exchange.status ?? 0): \(shown.first ?? "")"
+        let masked = faults.map { mask.masked($0) }
+        let call = "\(exchange.method) \(mask.masked(exchange.path))"
+        let message = "contract proxy: \(call) returned \(exchange.status ?? 0): \(masked.first ?? "")"
         var answer = LocalResponse(
             status: 502,
             json: [
                 "data": .string(message), "success": false,
                 "status": .int(Int64(exchange.status ?? 0)),
-                "violations": .array(shown.map { .string($0) }),
+                "violations": .array(masked.map { .string($0) }),
             ])
         answer.headers.add(name: violationsHeader, value: String(checked.faultCount))
         return answer

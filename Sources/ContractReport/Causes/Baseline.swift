@@ -13,7 +13,7 @@ package struct Baseline: Sendable, Hashable {
     /// Maps each cause's ID to the operations or checks in which it is accepted. An empty set accepts it everywhere.
     private var places: [String: Set<String>] = [:]
     /// Maps each cause's ID to a description for people who read the file.
-    private var words: [String: String] = [:]
+    private var descriptions: [String: String] = [:]
 
     /// The checks of earlier releases that would have stopped at an accepted violation in this run.
     private var stoppedChecks: Set<String> = []
@@ -26,7 +26,7 @@ package struct Baseline: Sendable, Hashable {
             let sentence = FindingText(finding, in: report.coverage).sentence
             for cause in finding.causes {
                 places[cause.id, default: []].formUnion([cause.place].compactMap(\.self))
-                words[cause.id] = words[cause.id] ?? sentence
+                descriptions[cause.id] = descriptions[cause.id] ?? sentence
             }
         }
     }
@@ -62,7 +62,7 @@ package struct Baseline: Sendable, Hashable {
             }
             let isEverywhere = names.isEmpty || places[cause]?.isEmpty == true
             places[cause] = isEverywhere ? [] : places[cause, default: []].union(names.compactMap(\.self))
-            words[cause] = entry["what"]?.stringValue ?? cause
+            descriptions[cause] = entry["what"]?.stringValue ?? cause
         }
     }
 
@@ -76,7 +76,7 @@ package struct Baseline: Sendable, Hashable {
     package var text: String {
         let entries = places.sorted { $0.key < $1.key }.map { id, places -> JSON in
             [
-                "what": .string(words[id] ?? id), "cause": .string(id),
+                "what": .string(descriptions[id] ?? id), "cause": .string(id),
                 "where": .array(places.sorted().map { .string($0) }),
             ]
         }
@@ -110,6 +110,6 @@ package struct Baseline: Sendable, Hashable {
     func gone(from report: Report) -> [String] {
         let found = Set(report.findings.flatMap(\.causes).flatMap(\.ids))
         let gone = places.filter { !found.contains($0.key) && $0.value.isDisjoint(with: stoppedChecks) }
-        return gone.keys.sorted().map { words[$0] ?? $0 }
+        return gone.keys.sorted().map { descriptions[$0] ?? $0 }
     }
 }

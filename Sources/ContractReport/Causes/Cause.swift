@@ -77,7 +77,7 @@ extension Finding.Expectation {
 extension Cause {
     /// The ID of an unknown route quotes its path, which can hold a secret.
     static func masked(_ id: String) -> String {
-        id.hasPrefix("a path of the document") ? SecretMask.shown(text: id) : id
+        id.hasPrefix("a path of the document") ? SecretMask.masked(text: id) : id
     }
 
     /// Makes `text` stable across runs by replacing each word that contains a digit with `#`.

@@ -31,12 +31,12 @@ package struct MismatchText {
         let names = mismatch.path.filter { Int($0) == nil }
         let isSecret =
             hasSecret(mismatch.sent, at: mismatch.path) || stringsWithSecrets.contains { names.starts(with: $0) }
-        let decoded = mismatch.decoded.map { shown($0, isSecret: isSecret || hasSecret($0, at: mismatch.path)) }
-        return "\(mismatch.isLost ? "lost" : "changed") \(mask.shown(mismatch.pointer)): "
-            + "the response has \(shown(mismatch.sent, isSecret: isSecret)), the SDK has \(decoded ?? "nothing")"
+        let decoded = mismatch.decoded.map { formatted($0, isSecret: isSecret || hasSecret($0, at: mismatch.path)) }
+        return "\(mismatch.isLost ? "lost" : "changed") \(mask.masked(mismatch.pointer)): "
+            + "the response has \(formatted(mismatch.sent, isSecret: isSecret)), the SDK has \(decoded ?? "nothing")"
     }
 
-    private func shown(_ value: JSON, isSecret: Bool) -> String {
+    private func formatted(_ value: JSON, isSecret: Bool) -> String {
         if let rows = value.arrayValue { return rows.isEmpty ? "an empty list" : "a list of \(rows.count)" }
         if value.objectValue != nil { return value.isUnset ? "an empty object" : "an object" }
         let isHidden = isSecret && !value.isUnset || Self.pieces(of: value).contains(where: secretPieces.contains)
@@ -47,7 +47,7 @@ package struct MismatchText {
     private func hasSecret(_ value: JSON, at path: [String]) -> Bool {
         guard !value.isContainer else { return false }
         let text = value.stringValue ?? value.text
-        return mask.shown(text, ofHeader: path.last ?? "") != text
+        return mask.masked(text, ofHeader: path.last ?? "") != text
     }
 
     private mutating func collectSecrets(in value: JSON, at path: [String]) {
@@ -55,7 +55,7 @@ package struct MismatchText {
         for row in value.arrayValue ?? [] { collectSecrets(in: row, at: path) }
         guard let text = value.stringValue, hasSecret(value, at: path) else { return }
         if value.parsedString != .none { stringsWithSecrets.insert(path) }
-        let harmless = Self.pieces(of: .string(mask.shown(text, ofHeader: path.last ?? "")))
+        let harmless = Self.pieces(of: .string(mask.masked(text, ofHeader: path.last ?? "")))
         secretPieces.formUnion(Set(Self.pieces(of: value)).subtracting(harmless))
     }
 

@@ -27,15 +27,15 @@ package struct HARWriter: Sendable {
     private func request(_ exchange: RecordedExchange, _ mask: ExchangeMask) -> JSON {
         let body = exchange.requestBody.bytes
         var request: JSONObject = [
-            "method": .string(exchange.method), "url": .string(mask.shown(exchange.url)),
+            "method": .string(exchange.method), "url": .string(mask.masked(exchange.url)),
             "httpVersion": "HTTP/1.1", "cookies": [],
-            "headers": pairs(exchange.requestHeaders, mask.shown(_:ofHeader:)),
-            "queryString": pairs(exchange.query, mask.shown(_:ofParameter:)), "headersSize": -1,
+            "headers": pairs(exchange.requestHeaders, mask.masked(_:ofHeader:)),
+            "queryString": pairs(exchange.query, mask.masked(_:ofParameter:)), "headersSize": -1,
             "bodySize": .int(Int64(body.count)),
         ]
         if !body.isEmpty {
             request.append(
-                "postData", ["mimeType": type(exchange.requestHeaders), "text": .string(mask.shown(body: body))])
+                "postData", ["mimeType": type(exchange.requestHeaders), "text": .string(mask.masked(body: body))])
         }
         return .object(request)
     }
@@ -46,20 +46,21 @@ package struct HARWriter: Sendable {
         let location = exchange.responseHeaders["Location"] ?? ""
         return [
             "status": .int(Int64(exchange.status ?? 0)), "statusText": "", "httpVersion": "HTTP/1.1", "cookies": [],
-            "headers": pairs(exchange.responseHeaders, mask.shown(_:ofHeader:)),
-            "redirectURL": .string(mask.shown(location)),
+            "headers": pairs(exchange.responseHeaders, mask.masked(_:ofHeader:)),
+            "redirectURL": .string(mask.masked(location)),
             "headersSize": -1,
             "bodySize": .int(Int64(body.count)),
             "content": [
                 "size": .int(Int64(body.count)), "mimeType": type(exchange.responseHeaders),
-                "text": .string(mask.shown(body: body)),
+                "text": .string(mask.masked(body: body)),
             ],
         ]
     }
 
-    private func pairs(_ fields: [RecordedExchange.Field], _ shown: (_ value: String, _ name: String) -> String) -> JSON
+    private func pairs(_ fields: [RecordedExchange.Field], _ masked: (_ value: String, _ name: String) -> String)
+        -> JSON
     {
-        .array(fields.map { ["name": .string($0.name), "value": .string(shown($0.value, $0.name))] })
+        .array(fields.map { ["name": .string($0.name), "value": .string(masked($0.value, $0.name))] })
     }
 
     private func type(_ headers: [RecordedExchange.Field]) -> JSON {

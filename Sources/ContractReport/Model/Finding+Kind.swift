@@ -61,7 +61,7 @@ extension Finding {
 
     var occurrence: Occurrence {
         let call = exchange.map { exchange -> String in
-            let url = URLParts(requestTarget: SecretMask.shown(url: exchange.url))
+            let url = URLParts(requestTarget: SecretMask.masked(url: exchange.url))
             let target = PlainText.short(url.path + url.querySuffix, FindingText.lineLimit)
             return "\(exchange.method) \(target) → \(exchange.status.map(String.init) ?? "no response")"
         }

@@ -35,7 +35,7 @@ extension Report {
                 count: try Self.count(row["count"]))
         }
         for check in json["checks"]?.arrayValue ?? [] where check["outcome"] == "failed" {
-            let reason = SecretMask.shown(text: check.string("name"))
+            let reason = SecretMask.masked(text: check.string("name"))
             checks.append(Check(name: reason, scenario: check.string("story"), outcome: .failed))
         }
         if json["interrupted"]?.boolValue == true { isInterrupted = true }

@@ -224,7 +224,7 @@ package struct Report: Sendable {
 
     /// Makes this the report of a run that has ended before it had a result.
     package mutating func abandon(_ command: String, because reason: String) {
-        checks = [Check(name: SecretMask.shown(text: reason), scenario: command, outcome: .failed)]
+        checks = [Check(name: SecretMask.masked(text: reason), scenario: command, outcome: .failed)]
         couldNotRun = true
     }
 

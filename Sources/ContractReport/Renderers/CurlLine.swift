@@ -23,7 +23,7 @@ package struct CurlLine: Sendable {
         // With a body, curl would send a POST.
         let isImplied = exchange.method == "HEAD" || exchange.method == "GET" && body.argument == nil
         if !isImplied { words.append("-X \(ShellWord(exchange.method).text)") }
-        let url = SecretMask.shown(url: exchange.url)
+        let url = SecretMask.masked(url: exchange.url)
         // By default curl expands [1-3] and {a,b}, and removes /../ from a path.
         if url.utf8.contains(where: { "[]{}".utf8.contains($0) }) { words.append("-g") }
         if url.contains("/.") { words.append("--path-as-is") }
@@ -49,7 +49,7 @@ package struct CurlLine: Sendable {
                     words.append(option)
                     continue
                 }
-                let value = SecretMask.shown(header.value, of: header.name)
+                let value = SecretMask.masked(header.value, of: header.name)
                 // "Name:" would remove the header; "Name;" sends it empty.
                 words.append("-H " + ShellWord(header.name + (value.isEmpty ? ";" : ": \(value)")).text)
             }
@@ -83,7 +83,7 @@ package struct CurlLine: Sendable {
         case .whole([]): return ("", nil)
         case .whole(let bytes):
             guard let text = String(validating: bytes, as: UTF8.self), !text.contains("\0") else { break }
-            let word = ShellWord(SecretMask.shown(text: text))
+            let word = ShellWord(SecretMask.masked(text: text))
             guard word.text.utf8.count <= bodyLimitBytes else { break }
             guard bytes.count > argumentLimitBytes || bytes.last == UInt8(ascii: "\n") else {
                 return ("", "--data-raw " + word.text)
@@ -91,10 +91,10 @@ package struct CurlLine: Sendable {
             return ("\(word.printed) |\n", "--data-binary @-")
         case .beginning, .unread: break
         }
-        return ("", "--data-binary @body # \(sizeWords(of: body))")
+        return ("", "--data-binary @body # \(sizeDescription(of: body))")
     }
 
-    private static func sizeWords(of body: RecordedBody) -> String {
+    private static func sizeDescription(of body: RecordedBody) -> String {
         switch body {
         case .whole(let bytes): "\(bytes.count) bytes"
         case .beginning(_, let length): "\(length) bytes"

@@ -77,7 +77,7 @@ package struct FindingText {
             return PlainText.oneLine(finding.checkName ?? finding.operationID ?? finding.summary?.cause ?? "finding")
         }
         let answer = exchange.status.map { "→ \($0)" } ?? "→ no response"
-        let path = SecretMask.shown(url: exchange.path)
+        let path = SecretMask.masked(url: exchange.path)
         let call = "\(PlainText.oneLine(exchange.method)) \(PlainText.oneLine(path)) \(answer)"
         return PlainText.short(finding.operationID.map { "\($0): \(call)" } ?? call, Self.lineLimit)
     }
@@ -95,7 +95,7 @@ package struct FindingText {
     }
 
     static func found(_ violation: Violation) -> String {
-        PlainText.oneLine(SecretMask.shown(found: violation.found, at: secretPointer(violation)))
+        PlainText.oneLine(SecretMask.masked(found: violation.found, at: secretPointer(violation)))
     }
 
     /// Returns the pointer that decides whether the value is masked. For a header or parameter it is built from the
@@ -116,7 +116,7 @@ package struct FindingText {
     }
 
     private static func line(_ expectation: Finding.Expectation) -> String {
-        let found = PlainText.oneLine(SecretMask.shown(text: expectation.found))
+        let found = PlainText.oneLine(SecretMask.masked(text: expectation.found))
         let expected = PlainText.short(PlainText.oneLine(expectation.expected), 140)
         return "expected \(expected), found \(found.isEmpty ? "an empty string" : PlainText.short(found, 140))"
     }
@@ -127,7 +127,8 @@ package struct FindingText {
     var response: String? {
         guard let exchange = finding.exchange, let status = exchange.status else { return nil }
         let headers = exchange.responseHeaders.map {
-            PlainText.short(PlainText.oneLine("\($0.name): \(SecretMask.shown($0.value, of: $0.name))"), Self.lineLimit)
+            PlainText.short(
+                PlainText.oneLine("\($0.name): \(SecretMask.masked($0.value, of: $0.name))"), Self.lineLimit)
         }
         let body = Self.excerpt(exchange.responseBody)
         return (["HTTP \(status)"] + headers + (body.isEmpty ? [] : ["", body])).joined(separator: "\n")
@@ -138,8 +139,8 @@ package struct FindingText {
         if case .unread(let reason) = body { return "(not read: \(PlainText.oneLine(reason)))" }
         let bytes = body.bytes
         let length = if case .beginning(_, let length) = body { length } else { bytes.count }
-        let shown = SecretMask.shown(text: String(decoding: bytes, as: UTF8.self))
-        let text = PlainText.block(String(decoding: shown.utf8.prefix(excerptLimitBytes), as: UTF8.self))
+        let masked = SecretMask.masked(text: String(decoding: bytes, as: UTF8.self))
+        let text = PlainText.block(String(decoding: masked.utf8.prefix(excerptLimitBytes), as: UTF8.self))
         let rest = max(length - excerptLimitBytes, length - bytes.count)
         return PlainText.folded(text, at: 200) + (rest > 0 ? "… (\(length) bytes in all)" : "")
     }

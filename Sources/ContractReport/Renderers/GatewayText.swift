@@ -16,7 +16,7 @@ struct GatewayText {
         case .rateLimit(let status): "the gateway rate-limits requests: \(status)\(page)"
         case .lostServer(let status): "the gateway cannot reach the server: \(status)\(page)"
         case .sizeLimit(let status): "the gateway rejects requests as too large: \(status)\(page)"
-        case .redirect(let place): "requests are redirected to \(PlainText.oneLine(SecretMask.shown(url: place)))"
+        case .redirect(let place): "requests are redirected to \(PlainText.oneLine(SecretMask.masked(url: place)))"
         case .cached(let sign): "GET is served from a cache: \(PlainText.oneLine(sign))"
         case .noAnswer(let reason): "no response: \(PlainText.oneLine(reason))"
         }
@@ -97,7 +97,7 @@ struct GatewayText {
             }
         }
         let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        return words.isEmpty ? "" : " (\"\(PlainText.short(PlainText.oneLine(SecretMask.shown(text: words)), 80))\")"
+        return words.isEmpty ? "" : " (\"\(PlainText.short(PlainText.oneLine(SecretMask.masked(text: words)), 80))\")"
     }
 }
 

@@ -45,7 +45,7 @@ extension HTMLReport {
         if let expectation = finding.expectation {
             rows.append(
                 "<tr><td></td><td>\(text(expectation.expected))</td>"
-                    + "<td>\(text(SecretMask.shown(text: expectation.found)))</td></tr>")
+                    + "<td>\(text(SecretMask.masked(text: expectation.found)))</td></tr>")
         }
         return "<div class=\"wide\"><table class=\"faults\">\n<thead><tr><th scope=\"col\">Where</th>"
             + "<th scope=\"col\">Expected</th><th scope=\"col\">Found</th></tr></thead>\n<tbody>\n"

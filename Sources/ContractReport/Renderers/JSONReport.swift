@@ -14,7 +14,7 @@ package struct JSONReport: Sendable {
         let counts = report.counts
         let fields: JSONObject = [
             "kind": .string(report.kind.rawValue),
-            "target": .string(SecretMask.shown(url: report.target)),
+            "target": .string(SecretMask.masked(url: report.target)),
             "document": ["title": .string(report.documentTitle), "version": .string(report.documentVersion)],
             "startedAt": report.startedAt.map { .string($0.rfc3339()) } ?? .null,
             "durationMilliseconds": .double(Self.rounded(report.durationMilliseconds)),
@@ -127,7 +127,7 @@ package struct JSONReport: Sendable {
             "check": Self.optional(finding.checkName),
             "operationId": Self.optional(finding.operationID), "source": Self.optional(finding.source),
             "expectation": finding.expectation.map {
-                ["expected": .string($0.expected), "found": .string(SecretMask.shown(text: $0.found))]
+                ["expected": .string($0.expected), "found": .string(SecretMask.masked(text: $0.found))]
             } ?? .null,
             "violations": .array(finding.violations.map(Self.violation)),
             "curl": Self.optional(text.curl),
@@ -147,7 +147,7 @@ package struct JSONReport: Sendable {
 
     private static func exchange(_ exchange: RecordedExchange) -> JSON {
         [
-            "method": .string(exchange.method), "url": .string(SecretMask.shown(url: exchange.url)),
+            "method": .string(exchange.method), "url": .string(SecretMask.masked(url: exchange.url)),
             "startedAt": exchange.startedAt.map { .string($0.rfc3339()) } ?? .null,
             "durationMilliseconds": .double(rounded(exchange.durationMilliseconds)),
             "request": [
@@ -164,7 +164,7 @@ package struct JSONReport: Sendable {
 
     /// Returns a list of name and value pairs, so that a repeated header is kept.
     private static func headers(_ headers: [RecordedExchange.Field]) -> JSON {
-        .array(headers.map { ["name": .string($0.name), "value": .string(SecretMask.shown($0.value, of: $0.name))] })
+        .array(headers.map { ["name": .string($0.name), "value": .string(SecretMask.masked($0.value, of: $0.name))] })
     }
 
     /// The full length of a body of which only the beginning was kept.
@@ -175,7 +175,7 @@ package struct JSONReport: Sendable {
     private static func body(_ body: RecordedBody) -> JSON {
         switch body {
         case .whole([]): .null
-        case .whole, .beginning: .string(SecretMask.shown(text: String(decoding: body.bytes, as: UTF8.self)))
+        case .whole, .beginning: .string(SecretMask.masked(text: String(decoding: body.bytes, as: UTF8.self)))
         case .unread(let reason): ["unread": .string(reason)]
         }
     }

@@ -6,7 +6,7 @@ struct ReportWords {
 
     /// `http://127.0.0.1:7070 against Scheduler0 API 1.0`
     var title: String {
-        let target = PlainText.oneLine(SecretMask.shown(url: report.target))
+        let target = PlainText.oneLine(SecretMask.masked(url: report.target))
         return
             "\(target) against \(PlainText.oneLine(report.documentTitle)) \(PlainText.oneLine(report.documentVersion))"
     }

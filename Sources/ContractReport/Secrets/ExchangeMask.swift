@@ -27,15 +27,15 @@ package struct ExchangeMask {
     }
 
     /// Masks a URL or a message.
-    package func shown(_ text: String) -> String { walk.rewrite(known.maskingCutSecret(in: text)) }
+    package func masked(_ text: String) -> String { walk.rewrite(known.maskingCutSecret(in: text)) }
 
-    package func shown(body: [UInt8]) -> String { String(decoding: walk.rewrite(body), as: UTF8.self) }
+    package func masked(body: [UInt8]) -> String { String(decoding: walk.rewrite(body), as: UTF8.self) }
 
-    package func shown(_ value: String, ofHeader name: String) -> String {
+    package func masked(_ value: String, ofHeader name: String) -> String {
         walk.rewrite(value, as: SecretName(name.utf8))
     }
 
-    func shown(_ value: String, ofParameter name: String) -> String {
+    func masked(_ value: String, ofParameter name: String) -> String {
         walk.rewrite(value, as: SecretName(name.utf8, isInQuery: true))
     }
 
@@ -52,8 +52,8 @@ package struct ExchangeMask {
     }
 
     package func withoutRepetitions(_ text: String) -> String {
-        let masked = shown(text)
-        return masked == text || masked == SecretMask.shown(text: text) ? text : masked
+        let masked = self.masked(text)
+        return masked == text || masked == SecretMask.masked(text: text) ? text : masked
     }
 
     private func withoutRepetitions(_ header: RecordedExchange.Field) -> RecordedExchange.Field {

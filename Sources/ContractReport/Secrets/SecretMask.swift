@@ -5,21 +5,21 @@ package enum SecretMask {
     static let hidden = SecretWalk.hidden
 
     /// Masks the value of a header or a field.
-    package static func shown(_ value: String, of name: String) -> String {
+    package static func masked(_ value: String, of name: String) -> String {
         SecretWalk.masked(value, as: SecretName(name.utf8))
     }
 
     /// Masks a URL's login and the secrets in its query.
-    package static func shown(url: String) -> String { SecretWalk.masked(url) }
+    package static func masked(url: String) -> String { SecretWalk.masked(url) }
 
     /// Masks the secrets in a body or a message.
-    package static func shown(text: String) -> String { SecretWalk.masked(text) }
+    package static func masked(text: String) -> String { SecretWalk.masked(text) }
 
     /// Masks a violation's `found`, which quotes the value at `pointer`.
-    package static func shown(found: String, at pointer: String) -> String {
+    package static func masked(found: String, at pointer: String) -> String {
         let isSecret = pointer.utf8.split(separator: UInt8(ascii: "/")).contains { SecretName.hidesContents($0) }
         guard isSecret, let type = ["string ", "integer ", "number "].first(where: found.hasPrefix) else {
-            return shown(text: found)
+            return masked(text: found)
         }
         return type + hidden
     }

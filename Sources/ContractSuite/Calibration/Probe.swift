@@ -51,7 +51,7 @@ struct Probe: Sendable {
         {
             result = Result(.notProbed, fault.words(for: exchange))
         }
-        let printable = SecretMask.shown(text: result.reason).unicodeScalars.map { scalar -> Character in
+        let printable = SecretMask.masked(text: result.reason).unicodeScalars.map { scalar -> Character in
             scalar.properties.generalCategory == .control ? " " : Character(scalar)
         }
         return Result(result.outcome, String(printable), lacksScope: result.lacksScope)

@@ -26,8 +26,8 @@ public struct ContractCheck: Sendable {
         guard !violations.isEmpty else { return response }
         var checked = response
         if isStrict {
-            let words = violations.map(\.description).joined(separator: "; ")
-            let errorResponse = HTTPResponse.failure(.string("contract violation: \(words)"), status: 500)
+            let message = violations.map(\.description).joined(separator: "; ")
+            let errorResponse = HTTPResponse.failure(.string("contract violation: \(message)"), status: 500)
             (checked.status, checked.headers, checked.body) = (
                 errorResponse.status, errorResponse.headers, errorResponse.body
             )

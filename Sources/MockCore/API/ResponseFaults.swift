@@ -7,7 +7,7 @@ struct ReplacedResponseFault: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     /// Builds an error response in the format of the requested API.
-    typealias ErrorResponse = (_ words: String, _ status: Int) -> HTTPResponse
+    typealias ErrorResponse = (_ message: String, _ status: Int) -> HTTPResponse
 
     /// The OpenAPI document's example of a status of the requested operation, if it has one.
     typealias Example = (_ status: Int) -> JSON?
@@ -49,26 +49,27 @@ extension Engine {
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
         let before = faults
-        faults.forgetMet()
+        faults.forgetTriggered()
         let operation = request.operation
         let subject = request.call.faultSubject(operation, isSpared: isSpared)
-        if let met = triggerFault(ReplacedResponseFault.self, subject) {
-            var response = met.effect.response(refuse, example)
+        if let triggered = triggerFault(ReplacedResponseFault.self, subject) {
+            var response = triggered.effect.response(refuse, example)
             response.operation = operation
             response.notes.isBeyondTheDocument = true
-            return .response(changed(response, subject, met: faults.met))
+            return .response(changed(response, subject, triggered: faults.triggered))
         }
         switch ask() {
-        case .response(let response): return .response(changed(response, subject, met: faults.met))
+        case .response(let response): return .response(changed(response, subject, triggered: faults.triggered))
         case .webhook(let webhook):
             // These values are captured now, because the faults may change while the webhook is in flight.
-            let met = faults.met
+            let triggered = faults.triggered
             let began = generation
             return .webhook(
                 PendingWebhook(delivery: webhook.delivery) { engine, result in
                     var response = try webhook.finish(engine, result)
                     response.operation = operation
-                    return engine.generation == began ? engine.changed(response, subject, met: met) : response
+                    return engine.generation == began
+                        ? engine.changed(response, subject, triggered: triggered) : response
                 })
         case let answer:
             // The request will be handled again, and must not count twice against a fault.
@@ -78,17 +79,18 @@ extension Engine {
     }
 
     /// Applies the faults that change the body or its sending, and names them and the `earlier` ones in `X-Mock-Fault`.
-    private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
+    private func changed(_ response: HTTPResponse, _ subject: FaultSubject, triggered earlier: [String]) -> HTTPResponse
+    {
         var response = response
         var earlier = earlier
         if let schema = NewerResponseFault.schema(of: response) {
-            for met in faults.triggerAll(NewerResponseFault.self, at: clock.now, subject) {
-                met.effect.change(&response, schema)
-                earlier.append(met.name)
+            for triggered in faults.triggerAll(NewerResponseFault.self, at: clock.now, subject) {
+                triggered.effect.change(&response, schema)
+                earlier.append(triggered.name)
             }
         }
         let last = faults.triggerAll(ResponseSendingFault.self, at: clock.now, subject)
-        for met in last { met.effect.change(&response, met.chance) }
+        for triggered in last { triggered.effect.change(&response, triggered.chance) }
         guard !earlier.isEmpty || !last.isEmpty else { return response }
         let names = (earlier + last.map(\.name)).joined(separator: ", ")
         response.notes.fault = names

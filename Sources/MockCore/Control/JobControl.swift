@@ -11,19 +11,20 @@ package enum JobControl {
     package static func listSchedule(_ request: ControlRequest) throws -> HTTPResponse {
         let now = request.engine.clock.latest
         let end = min(now + (request.parameters.span("for") ?? .days(1)), WorldClock.end)
-        let most = Int(request.parameters.number("limit") ?? 0)
+        let maximumCount = Int(request.parameters.number("limit") ?? 0)
         // The window grows until it has enough runs, so that the work depends on `limit` and not on `for`.
         var window = Span.seconds(4)
         var jobs: [JobForecast]
         repeat {
             window = window * 8
-            jobs = try request.engine.upcoming(until: min(now + window, end), each: most + 1)
-        } while now + window < end && jobs.map(\.instants.count).reduce(0, +) <= most
+            jobs = try request.engine.upcoming(until: min(now + window, end), each: maximumCount + 1)
+        } while now + window < end && jobs.map(\.instants.count).reduce(0, +) <= maximumCount
         let runs = jobs.flatMap { job in job.instants.map { (at: $0, job: job.job, plan: job.plan) } }
         // Runs that are due at the same instant stay in the order of their jobs.
-        let first = runs.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.prefix(most)
+        let first = runs.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.prefix(
+            maximumCount)
         return ControlResponse.json([
-            "truncated": .bool(runs.count > most),
+            "truncated": .bool(runs.count > maximumCount),
             "runs": .array(
                 first.map { _, run in
                     [

@@ -29,7 +29,7 @@ package enum JobListControl {
     /// Runs one transaction. An error of the API keeps its status and message.
     private static func write<T>(_ request: ControlRequest, _ body: (Database) throws -> T) throws -> T {
         do { return try request.transaction(body) } catch let problem as Problem {
-            throw ControlError(status: problem.status, error: problem.words, hint: "the job is unchanged")
+            throw ControlError(status: problem.status, error: problem.message, hint: "the job is unchanged")
         }
     }
 }

@@ -56,15 +56,15 @@ package enum TimelineControl {
             lanes.append(.object(lane))
         }
         let changes = zones.sorted().map { shifts(of: $0, from: from, to: to) }
-        let isTruncated = horizon != nil || changes.contains { $0.count > mostShifts }
+        let isTruncated = horizon != nil || changes.contains { $0.count > maximumShifts }
         return ControlResponse.json([
             "from": .string(from.rfc3339()), "to": .string(to.rfc3339()),
             "truncated": .bool(isTruncated), "lanes": .array(lanes), "idle": .array(idle(known, step)),
-            "shifts": .array(changes.flatMap { $0.prefix(mostShifts) }),
+            "shifts": .array(changes.flatMap { $0.prefix(maximumShifts) }),
         ])
     }
 
-    private static let mostShifts = 100
+    private static let maximumShifts = 100
     private static let outcomes = ["failed", "success", "retried"]
 
     private static func marks(_ runs: ArraySlice<PastRun>, _ step: Span) -> [Mark] {
@@ -103,7 +103,7 @@ package enum TimelineControl {
         guard let zone = Zone(identifier: name) else { return [] }
         var shifts: [JSON] = []
         var period = zone.period(at: from.secondsRoundedDown)
-        while period.end < to.secondsRoundedDown, shifts.count <= mostShifts {
+        while period.end < to.secondsRoundedDown, shifts.count <= maximumShifts {
             let next = zone.period(at: period.end)
             let minutes = (next.offsetSeconds - period.offsetSeconds) / 60
             if minutes != 0 {

@@ -33,7 +33,7 @@ extension FlaskAPScheduler {
             do throws(TriggerProblem) {
                 _ = try TriggerParameters(seed: row["trigger"] ?? .null).canonical(now: 0)
             } catch {
-                throw reader.fail("\(pointer)/trigger", error.plainWords)
+                throw reader.fail("\(pointer)/trigger", error.plainMessage)
             }
             try input.insert(row, into: .flaskJobs, pointer: pointer)
         }

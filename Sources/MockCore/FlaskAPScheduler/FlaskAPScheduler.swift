@@ -29,7 +29,7 @@ final class FlaskAPScheduler {
     var behaviours: [String: FunctionBehaviour] = [:]
     private var triggers: [String: Trigger] = [:]
 
-    private static let mostTriggers = 10_000
+    private static let maximumTriggers = 10_000
 
     init(engine: Engine, shared: SharedState) {
         self.engine = engine
@@ -75,7 +75,7 @@ final class FlaskAPScheduler {
         guard let stored = (try? JSON.parse(text))?.objectValue, let trigger = try? Trigger(stored: stored) else {
             return nil
         }
-        if triggers.count >= Self.mostTriggers { triggers.removeAll() }
+        if triggers.count >= Self.maximumTriggers { triggers.removeAll() }
         triggers[text] = trigger
         return trigger
     }

@@ -87,7 +87,7 @@ extension FlaskRequest {
     /// The job in a response. A job that is not yet in the job store lacks the fields that the scheduler sets.
     /// Observed: flask-apscheduler 3.
     func json(_ job: FlaskJob) -> JSON {
-        var object = api.trigger(job.trigger)?.shown ?? [:]
+        var object = api.trigger(job.trigger)?.responseFields ?? [:]
         object["id"] = .string(job.id)
         object["name"] = .string(job.name)
         object["func"] = job.listedFunction

@@ -5,24 +5,24 @@ import WireJSON
 /// The library never returns 422 and rarely 400: any input that it does not expect gets a 500.
 /// Observed: flask-apscheduler 2.
 struct FlaskProblem: Error {
-    let words: String
+    let message: String
     let response: HTTPResponse
 
     /// The 500 for a job that is invalid.
-    private init(_ words: String, plainly: String? = nil) {
-        var response = FlaskProblem(words, status: 500).response
+    private init(_ message: String, plainly: String? = nil) {
+        var response = FlaskProblem(message, status: 500).response
         response.notes.rejectsJob = true
-        self.init(words, plainly: plainly, response)
+        self.init(message, plainly: plainly, response)
     }
 
-    private init(_ words: String, status: Int, plainly: String? = nil) {
-        self.init(words, plainly: plainly, .flask(["error_message": .string(words)], status: status))
+    private init(_ message: String, status: Int, plainly: String? = nil) {
+        self.init(message, plainly: plainly, .flask(["error_message": .string(message)], status: status))
     }
 
-    private init(_ words: String, plainly: String?, _ response: HTTPResponse) {
-        self.words = words
+    private init(_ message: String, plainly: String?, _ response: HTTPResponse) {
+        self.message = message
         var response = response
-        response.notes.hint = plainly ?? words
+        response.notes.hint = plainly ?? message
         self.response = response
     }
 }
@@ -114,7 +114,7 @@ extension FlaskProblem {
             plainly: "\(names): not a job field; send \"trigger\" together with its parameters")
     }
     static func trigger(_ problem: TriggerProblem) -> FlaskProblem {
-        FlaskProblem(problem.words, plainly: problem.plainWords)
+        FlaskProblem(problem.message, plainly: problem.plainMessage)
     }
     /// PATCH accepts fewer trigger types than POST does.
     static func unsupportedTrigger(_ name: String) -> FlaskProblem {

@@ -7,7 +7,7 @@ import WireJSON
 final class FlaskRuns: JobSource {
     static let number: Int64 = 1
     /// An interval can be as short as a microsecond, so a job may run at every millisecond of the clock.
-    static let mostRunsASecond: Int64 = 1000
+    static let maximumRunsPerSecond: Int64 = 1000
 
     /// The fields of a job that are needed to run it.
     struct Job {
@@ -216,12 +216,12 @@ final class FlaskRuns: JobSource {
             next.microsecondsSinceEpoch > time.microsecondsSinceEpoch
         else { return nil }
         let period = next.microsecondsSinceEpoch - time.microsecondsSinceEpoch
-        guard !job.coalesces, (now - next.microsecondsSinceEpoch) / period > Self.mostMissed else { return next }
-        // Only the last `mostMissed` missed runs are caught up. The real server hangs on years of missed runs.
-        return trigger.next(after: time, notBefore: now - period * Self.mostMissed, chance: chance)
+        guard !job.coalesces, (now - next.microsecondsSinceEpoch) / period > Self.maximumMissed else { return next }
+        // Only the last `maximumMissed` missed runs are caught up. The real server hangs on years of missed runs.
+        return trigger.next(after: time, notBefore: now - period * Self.maximumMissed, chance: chance)
     }
 
-    private static let mostMissed: Int64 = 10_000
+    private static let maximumMissed: Int64 = 10_000
 
     // MARK: Storing results
 

@@ -60,7 +60,7 @@ struct FlaskSeedJobs {
                 if row["next_run_time"] != nil, row["timezone"] == nil { warnOfOtherZone(job, at: pointer) }
                 warnOfStrings(in: row, at: pointer)
             } catch let problem as FlaskProblem {
-                throw input.reader.fail(pointer, problem.response.notes.hint ?? problem.words)
+                throw input.reader.fail(pointer, problem.response.notes.hint ?? problem.message)
             }
         }
     }

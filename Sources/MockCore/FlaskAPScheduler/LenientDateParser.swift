@@ -224,17 +224,17 @@ extension LenientDateParser {
         let month = known.month ?? today.month
         // Today's day of the month may not exist in the given month.
         let day = known.day ?? min(today.day, max(1, CivilDate.daysInMonth(month, year: year)))
-        var face: Int64
+        var local: Int64
         do {
-            face = try ZonedTime.faceSeconds(
+            local = try ZonedTime.localSeconds(
                 year: year, month: month, day: day, hour: hour ?? 0, minute: minute ?? 0, second: second ?? 0)
         } catch { throw .dateText(error.description, text) }
         if let weekday, known.day == nil {
-            let ahead = (weekday - (CivilDateTime(clockSeconds: face).date.weekday + 6) % 7 + 7) % 7
-            face += Int64(ahead) * 86_400
+            let ahead = (weekday - (CivilDateTime(clockSeconds: local).date.weekday + 6) % 7 + 7) % 7
+            local += Int64(ahead) * 86_400
         }
         let clock = ZonedTime.Clock.offset(seconds: offsetSeconds ?? 0)
-        guard let time = ZonedTime(face: face * 1_000_000 + Int64(microsecond), clock: clock) else { throw unknown }
+        guard let time = ZonedTime(local: local * 1_000_000 + Int64(microsecond), clock: clock) else { throw unknown }
         return offsetSeconds == nil ? String(time.description.dropLast(6)) : time.description
     }
 

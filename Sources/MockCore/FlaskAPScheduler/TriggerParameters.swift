@@ -173,7 +173,7 @@ extension Trigger {
     }
 
     /// The trigger's fields in a job's response. Observed: flask-apscheduler 4 to 6.
-    var shown: JSONObject {
+    var responseFields: JSONObject {
         switch self {
         case .date(let date): return ["trigger": "date", "run_date": .string("\(date)")]
         case .interval(let trigger):

@@ -2,12 +2,12 @@ import APSchedulerTriggers
 
 /// An error in a trigger's parameters, with the library's or Python's own message and a plainer one for the log.
 struct TriggerProblem: Error {
-    let words: String
-    let plainWords: String
+    let message: String
+    let plainMessage: String
 
-    private init(_ words: String, plainly: String? = nil) {
-        self.words = words
-        plainWords = plainly ?? words
+    private init(_ message: String, plainly: String? = nil) {
+        self.message = message
+        plainMessage = plainly ?? message
     }
 }
 

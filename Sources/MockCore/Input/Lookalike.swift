@@ -23,7 +23,7 @@ struct Lookalike {
 
     /// Returns the operations that may have been meant, nearest first. The list is empty if none is close.
     static func find(
-        method: String, path: String, among operations: [OpenAPIContract.Operation], atMost most: Int = 3
+        method: String, path: String, among operations: [OpenAPIContract.Operation], atMost maximumCount: Int = 3
     ) -> [Lookalike] {
         guard path.utf8.count <= 2000 else { return [] }
         let given = segments(path)
@@ -41,7 +41,8 @@ struct Lookalike {
         // The limit is at least 1, so that even a short path may lack one segment.
         let limit = min(2.1, max(1, Double(given.count) * 0.7))
         return Array(
-            found.filter { $0.cost <= limit && $0.cost <= nearest + 0.3 }.sorted { $0.cost < $1.cost }.prefix(most))
+            found.filter { $0.cost <= limit && $0.cost <= nearest + 0.3 }.sorted { $0.cost < $1.cost }.prefix(
+                maximumCount))
     }
 
     private static func segments(_ path: String) -> [String] {

@@ -176,7 +176,7 @@ struct ValueReader: Sendable {
     func missing(_ place: String, _ schema: JSON) -> ControlError {
         let schema = resolved(schema)
         let description = choices(schema).isEmpty ? schema["description"]?.stringValue : nil
-        return .body("\(place) is missing: \(description.map(phrase) ?? words(schema))")
+        return .body("\(place) is missing: \(description.map(phrase) ?? expectation(schema))")
     }
 
     /// Lower-cases the first letter of a description, for use inside a sentence.
@@ -186,12 +186,12 @@ struct ValueReader: Sendable {
 
     private func wrong(_ value: JSON, _ schema: JSON, at place: String) -> ControlError {
         let found = value.text.count <= 40 ? value.text : value.text.prefix(40) + "…"
-        guard !place.isEmpty else { return .body("the body must be \(words(schema)), not \(found)") }
-        return .body("\(place) \(found) is not \(words(schema))", hint: hint(schema))
+        guard !place.isEmpty else { return .body("the body must be \(expectation(schema)), not \(found)") }
+        return .body("\(place) \(found) is not \(expectation(schema))", hint: hint(schema))
     }
 
     /// Describes the values that a schema accepts.
-    private func words(_ schema: JSON) -> String {
+    private func expectation(_ schema: JSON) -> String {
         let choices = choices(schema)
         if !choices.isEmpty { return "one of \(choices.filter { !$0.isNull }.map(plain).joined(separator: ", "))" }
         if schema["x-duration"] == true { return "a duration" }

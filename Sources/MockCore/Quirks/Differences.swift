@@ -60,7 +60,7 @@ public final class Differences {
     var switches: [String: Bool] = [:]
 
     /// The quirks that are on and have changed a response or a run, in the order in which they were first triggered.
-    private(set) var metQuirks: [Quirk] = []
+    private(set) var triggeredQuirks: [Quirk] = []
 
     init() {}
 
@@ -89,8 +89,8 @@ public final class Differences {
     func advising<Value>(_ instead: String, _ body: () throws -> Value) rethrows -> Value {
         let start = pending?.count ?? 0
         defer {
-            for (index, met) in (pending ?? []).enumerated().dropFirst(start) {
-                let old = met.difference
+            for (index, noted) in (pending ?? []).enumerated().dropFirst(start) {
+                let old = noted.difference
                 pending?[index].difference = Difference(
                     name: old.name, pointer: old.pointer, sentence: old.sentence, instead: instead)
             }
@@ -110,10 +110,10 @@ public final class Differences {
 
     /// Counts and returns the request's differences whose condition holds for `status`, each name once.
     func endRequest(status: Int) -> [Difference] {
-        guard let met = pending else { return [] }
+        guard let noted = pending else { return [] }
         pending = nil
         var reported: [Difference] = []
-        for (difference, condition) in met where condition.holds(status) {
+        for (difference, condition) in noted where condition.holds(status) {
             if reported.contains(where: { $0.name == difference.name }) { continue }
             reported.append(difference)
         }
@@ -139,7 +139,7 @@ public final class Differences {
         }
     }
 
-    func forgetAll() { (counted, known, metQuirks) = ([], [], []) }
+    func forgetAll() { (counted, known, triggeredQuirks) = ([], [], []) }
 
     // MARK: Reading
 
@@ -174,14 +174,15 @@ public final class Differences {
 }
 
 extension Differences {
-    /// Returns whether the quirk is on. If it is off, this notes a difference. The closure `there` describes what the
+    /// Returns whether the quirk is on. If it is off, this notes a difference. The closure `realBehaviour` describes what the
     /// real server would do.
     func isOnElseReport(
-        _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "", _ there: () -> String
+        _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "",
+        _ realBehaviour: () -> String
     ) -> Bool {
         if markTriggered(quirk, of: quirks) { return true }
         note(quirk.name, condition) {
-            Difference(name: quirk.name, pointer: pointer, sentence: there(), instead: quirk.facts.instead)
+            Difference(name: quirk.name, pointer: pointer, sentence: realBehaviour(), instead: quirk.facts.instead)
         }
         return false
     }
@@ -191,7 +192,7 @@ extension Differences {
     @discardableResult
     func markTriggered(_ quirk: Quirk, of quirks: Set<Quirk>) -> Bool {
         guard quirks.contains(quirk) else { return false }
-        if !metQuirks.contains(quirk) { metQuirks.append(quirk) }
+        if !triggeredQuirks.contains(quirk) { triggeredQuirks.append(quirk) }
         return true
     }
 

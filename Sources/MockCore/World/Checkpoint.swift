@@ -6,7 +6,7 @@ package import WireJSON
 /// Taking one changes nothing, and is cheap for a world in memory. It becomes JSON only when a recording is saved.
 package struct Checkpoint: Sendable {
     /// The limit for the database, which is copied into memory.
-    private static let mostStoredMiB = 64
+    private static let maximumStoredMiB = 64
 
     package struct Problem: Error, CustomStringConvertible {
         package let description: String
@@ -27,8 +27,8 @@ package struct Checkpoint: Sendable {
 extension Checkpoint {
     /// See ``World/isReadyForCheckpoint``.
     package init(of world: World) throws {
-        guard try world.engine.store.byteCount() <= Self.mostStoredMiB << 20 else {
-            throw Problem(description: "the world's database is larger than \(Self.mostStoredMiB) MiB")
+        guard try world.engine.store.byteCount() <= Self.maximumStoredMiB << 20 else {
+            throw Problem(description: "the world's database is larger than \(Self.maximumStoredMiB) MiB")
         }
         self.init(afterResetOf: world, lastWebhookID: world.lastWebhookID)
         state = try Snapshot(of: world)

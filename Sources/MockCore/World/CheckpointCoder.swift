@@ -5,11 +5,11 @@ package import WireJSON
 /// Writes and reads a checkpoint as JSON. Its data is a state document, which every later release can load.
 package final class CheckpointCoder {
     /// The limit for all state documents of one checkpoint.
-    private static let mostMiB = 128
+    private static let maximumMiB = 128
 
     private let options: WorldOptions
     private let wall: Instant
-    private var bytesLeft = CheckpointCoder.mostMiB << 20
+    private var bytesLeft = CheckpointCoder.maximumMiB << 20
 
     package init(options: WorldOptions, wall: Instant) {
         var options = options
@@ -67,7 +67,7 @@ package final class CheckpointCoder {
             bytes += piece
             bytesLeft -= piece.count
             guard bytesLeft >= 0 else {
-                throw Checkpoint.Problem(description: "the world's state is larger than \(Self.mostMiB) MiB as JSON")
+                throw Checkpoint.Problem(description: "the world's state is larger than \(Self.maximumMiB) MiB as JSON")
             }
         }
         return try JSON.parse(bytes)

@@ -30,8 +30,8 @@ struct Sinks {
     }
 
     /// The limits for all sinks of a world together. Above them, the oldest requests of the largest sink are evicted.
-    private static let mostRequests: Int64 = 100_000
-    private static let mostBytes: Int64 = 32 << 20
+    private static let maximumRequests: Int64 = 100_000
+    private static let maximumBytes: Int64 = 32 << 20
 
     /// The size of each sink and of all together. It is queried once and then updated in memory.
     final class Usage {
@@ -57,8 +57,8 @@ struct Sinks {
 
         /// The largest sink by the limit that is exceeded, if any. The request that `newest` just got is never evicted.
         fileprivate func sinkToEvict(newest: String) -> String? {
-            let byBytes = bytes > Sinks.mostBytes
-            guard byBytes || requests > Sinks.mostRequests else { return nil }
+            let byBytes = bytes > Sinks.maximumBytes
+            guard byBytes || requests > Sinks.maximumRequests else { return nil }
             var largest: (Int64, String)?
             for (name, held) in sinks where name != newest || held.requests > 1 {
                 let candidate = (byBytes ? held.bytes : held.requests, name)

@@ -33,12 +33,12 @@ extension World {
             // A run that has begun is already counted against the quota, and has its place in the delivery log.
             let hasBegun = try hasRunBegun(of: delivery)
             guard try hasBegun || isOld || withinQuota.get().contains(where: { [$0.job] == delivery.cause.jobs }),
-                let met = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
+                let triggered = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
             else { continue }
-            delivery.cause.faults.append(met.name)
+            delivery.cause.faults.append(triggered.name)
             // This stores the fault's count.
             engine.catchUp()
-            return EarlyWebhook(delivery: delivery, isLoggedWithRun: hasBegun || isOld || met.effect.isInjected)
+            return EarlyWebhook(delivery: delivery, isLoggedWithRun: hasBegun || isOld || triggered.effect.isInjected)
         }
         return nil
     }

@@ -1,7 +1,7 @@
 extension World {
     /// The quirks that are on and have changed a response or a run since the last reset, in the order in which they
     /// were first triggered.
-    package var metQuirks: [Quirk] { shared.differences.metQuirks }
+    package var triggeredQuirks: [Quirk] { shared.differences.triggeredQuirks }
 
     package func isOn(_ quirk: Quirk) -> Bool { shared.quirks.contains(quirk) }
 }

@@ -108,8 +108,8 @@ package struct Faults {
     package private(set) var active: [ActiveFault] = []
     /// Whether the faults or their counters have changed since they were last stored.
     package private(set) var hasNews = false
-    /// The names of the faults that have applied since `forgetMet`.
-    package private(set) var met: [String] = []
+    /// The names of the faults that have applied since `forgetTriggered`.
+    package private(set) var triggered: [String] = []
     private let seed: UInt64
 
     package init(seed: UInt64) { self.seed = seed }
@@ -145,7 +145,7 @@ package struct Faults {
 
     mutating func noteKept() { hasNews = false }
 
-    package mutating func forgetMet() { met = [] }
+    package mutating func forgetTriggered() { triggered = [] }
 
     // MARK: Deciding
 
@@ -186,7 +186,7 @@ package struct Faults {
             SeededNumbers.chance(seed: seed, purpose: "fault|\(fault.name)", active[index].matched) < rule.chance
         else { return nil }
         if fault.applied < Int64.max { active[index].applied += 1 }
-        met.append(fault.name)
+        triggered.append(fault.name)
         return AppliedFault(
             name: fault.name, effect: effect, number: active[index].applied,
             chance: SeededNumbers.chance(seed: seed, purpose: "extent|\(fault.name)", active[index].matched))

@@ -24,19 +24,19 @@ final class Connections: Sendable {
     }
 
     /// Above this limit, the least recently used connection is closed.
-    static let mostIdle = 32
+    static let maximumIdle = 32
     /// Beyond this limit, stores with indexes of their own share the idle connections.
-    static let mostReservations = 1_024
+    static let maximumReservations = 1_024
 
     /// The most recently used connection is last.
     private let idle = Mutex<[IdleConnection]>([])
     private let reservations = Atomic(0)
 
-    /// Returns nil if `mostReservations` is reached.
+    /// Returns nil if `maximumReservations` is reached.
     func reserve() -> Reservation? {
         let count = reservations.add(1, ordering: .relaxed).newValue
         let reservation = Reservation(self)
-        return count <= Self.mostReservations ? reservation : nil
+        return count <= Self.maximumReservations ? reservation : nil
     }
 
     /// Returns a connection to `pages`. The pages are moved into it rather than copied, so that the cost of a write
@@ -77,7 +77,7 @@ final class Connections: Sendable {
         // The evicted connection is returned so that it closes outside the lock.
         _ = idle.withLock { idle -> IdleConnection? in
             idle.append(entry)
-            return idle.count > Self.mostIdle ? idle.removeFirst() : nil
+            return idle.count > Self.maximumIdle ? idle.removeFirst() : nil
         }
     }
 }

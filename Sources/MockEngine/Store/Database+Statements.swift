@@ -42,9 +42,11 @@ extension Database {
     }
 
     /// Keeps a log table bounded by deleting its oldest rows at every thousandth ID.
-    package func prune(_ table: String, newest id: Int64, keeping most: Int64, where condition: String = "1") throws {
-        guard id > most, id.isMultiple(of: 1000) else { return }
-        try run("DELETE FROM \(table) WHERE id <= ? AND \(condition)", [id - most])
+    package func prune(_ table: String, newest id: Int64, keeping maximumCount: Int64, where condition: String = "1")
+        throws
+    {
+        guard id > maximumCount, id.isMultiple(of: 1000) else { return }
+        try run("DELETE FROM \(table) WHERE id <= ? AND \(condition)", [id - maximumCount])
     }
 
     /// Runs `body` in a transaction, or in a savepoint if one is open already. It rolls back if `body` throws.

@@ -17,13 +17,13 @@ enum AdminProblem {
     case dropped
 
     var response: HTTPResponse {
-        let body: JSON = ["error": .string(words.error), "hint": .string(words.hint)]
+        let body: JSON = ["error": .string(message.error), "hint": .string(message.hint)]
         return HTTPResponse(
             status: status, headers: [("Content-Type", "application/json")] + extraHeaders, body: .json(body))
     }
 
     /// The error and its hint, for a log.
-    var sentence: String { "\(words.error); \(words.hint)" }
+    var sentence: String { "\(message.error); \(message.hint)" }
 
     private static let tokenHint =
         "send Authorization: Bearer <the value of --admin-token>; in tests, set SCHEDULER0_MOCK_TOKEN to that value"
@@ -46,7 +46,7 @@ enum AdminProblem {
         }
     }
 
-    private var words: (error: String, hint: String) {
+    private var message: (error: String, hint: String) {
         switch self {
         case .noToken: ("the control API needs a token", Self.tokenHint)
         case .wrongToken: ("the admin token is incorrect", Self.tokenHint)

@@ -5,7 +5,7 @@ import WireJSON
 /// `GET /forwarding`: where webhooks go in place of their executors' URLs, masked as in the logs.
 enum ForwardingOverview {
     static func show(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
-        func masked(_ url: String) -> JSON { .string(SecretMask.shown(url: url)) }
+        func masked(_ url: String) -> JSON { .string(SecretMask.masked(url: url)) }
         let executors = try turn.world.webhookTargets().filter(\.isForwarded).map { target -> JSON in
             ["id": target.cause.executorID.map(JSON.int) ?? .null, "url": masked(target.url)]
         }

@@ -17,9 +17,9 @@ enum ResourceList {
     private static func masked(_ executor: JSON) -> JSON {
         guard var fields = executor.objectValue else { return executor }
         for name in ["webhookUrl", "cloudResourceUrl"] {
-            fields[name] = .string(SecretMask.shown(url: executor[name]?.stringValue ?? ""))
+            fields[name] = .string(SecretMask.masked(url: executor[name]?.stringValue ?? ""))
         }
-        fields["command"] = .string(SecretMask.shown(text: executor["command"]?.stringValue ?? ""))
+        fields["command"] = .string(SecretMask.masked(text: executor["command"]?.stringValue ?? ""))
         return .object(fields)
     }
 }

@@ -22,7 +22,7 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     var description: String {
         switch self {
         case .answered(let status): "answered \(status)"
-        case .failed(let reason): SecretMask.shown(text: reason)
+        case .failed(let reason): SecretMask.masked(text: reason)
         case .timedOut: "no answer in time"
         case .cancelled: "broken off"
         }

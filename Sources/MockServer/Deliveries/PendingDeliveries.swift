@@ -20,7 +20,7 @@ final class PendingDeliveries: WorldObserver {
         let delivery: Delivery
         let waited: Duration
 
-        var maskedURL: String { SecretMask.shown(url: delivery.url) }
+        var maskedURL: String { SecretMask.masked(url: delivery.url) }
 
         var json: JSON {
             let cause = delivery.cause

@@ -42,7 +42,7 @@ final class WorldEvents: WorldObserver {
         publish(
             "request", row: row.summary, id: id,
             [
-                "method": .string(row.call.sentMethod), "path": .string(SecretMask.shown(url: row.call.path)),
+                "method": .string(row.call.sentMethod), "path": .string(SecretMask.masked(url: row.call.path)),
                 "status": .int(Int64(row.intendedStatus)),
             ])
         if wantsRows { publish(differences: differences.withLock { $0.take(afterRequest: id) }) }

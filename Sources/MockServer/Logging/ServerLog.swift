@@ -21,7 +21,7 @@ struct ServerLog: WorldObserver {
 
     private func metadata(jobs: [JSON]) -> Logger.Metadata {
         var metadata = self.metadata
-        if !jobs.isEmpty { metadata["job"] = .string(jobs.map(\.shown).joined(separator: ",")) }
+        if !jobs.isEmpty { metadata["job"] = .string(jobs.map(\.plainText).joined(separator: ",")) }
         return metadata
     }
 
@@ -37,7 +37,7 @@ struct ServerLog: WorldObserver {
         let delivery = completed.delivery
         let outcome = completed.delivered.outcome
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
-        let line = "webhook \(delivery.method) \(SecretMask.shown(url: delivery.url)): \(outcome)\(fault)"
+        let line = "webhook \(delivery.method) \(SecretMask.masked(url: delivery.url)): \(outcome)\(fault)"
         let metadata = metadata(jobs: delivery.cause.jobs)
         if outcome.succeeded {
             logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)

@@ -12,7 +12,7 @@ protocol LogRow: Sendable {
 ///
 /// The log has its own lock, so appending a row needs no turn of the world's actor.
 final class BoundedLog<Row: LogRow>: Clearable {
-    static var mostBytes: Int { 32 << 20 }
+    static var maximumBytes: Int { 32 << 20 }
 
     private struct Contents {
         var rows = CircularBuffer<Row>()
@@ -58,13 +58,15 @@ final class BoundedLog<Row: LogRow>: Clearable {
     ///
     /// - Parameter id: By default the next number. Rows stay in the order of their IDs.
     func append(_ row: @autoclosure () -> Row, id: Int64? = nil) -> (id: Int64, isAwaited: Bool) {
-        guard budget.mostRows > 0 else { return (0, false) }
+        guard budget.maximumRows > 0 else { return (0, false) }
         var row = row()
         let (number, isAwaited, bytes) = contents.withLock { contents in
             row.id = id ?? contents.lastID + 1
             contents.insert(row)
             contents.bytes += row.bytes
-            while contents.rows.count > budget.mostRows || contents.bytes > Self.mostBytes && contents.rows.count > 1 {
+            while contents.rows.count > budget.maximumRows
+                || contents.bytes > Self.maximumBytes && contents.rows.count > 1
+            {
                 contents.evictOldest()
             }
             defer { contents.isAwaited = false }

@@ -21,7 +21,7 @@ extension CompletedDelivery: LogRow {
 
     // MARK: JSON for the control API
 
-    var maskedURL: String { SecretMask.shown(url: delivery.url) }
+    var maskedURL: String { SecretMask.masked(url: delivery.url) }
 
     /// The names of the faults that affected the webhook, separated by commas.
     var faultNames: String? { delivery.cause.faults.isEmpty ? nil : delivery.cause.faults.joined(separator: ", ") }

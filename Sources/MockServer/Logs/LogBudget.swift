@@ -15,7 +15,7 @@ extension Clearable {
 /// emptied, because their tests have probably ended.
 final class LogBudget: Sendable {
     /// The maximum number of rows in each log. Zero turns logs and recordings off.
-    let mostRows: Int
+    let maximumRows: Int
     private static let maximumBytes = 96 << 20
 
     private struct Tenant {
@@ -34,7 +34,7 @@ final class LogBudget: Sendable {
 
     private let state = Mutex(State())
 
-    init(mostRows: Int) { self.mostRows = mostRows }
+    init(maximumRows: Int) { self.maximumRows = maximumRows }
 
     /// Call this after each write, with the log's new size. It may empty other logs.
     func note(_ record: some Clearable, bytes: Int) {

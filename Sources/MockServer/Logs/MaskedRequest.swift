@@ -34,8 +34,8 @@ struct MaskedRequest {
             violations.isEmpty && row.notes.hint == nil
             ? ExchangeMask(url: call.target, headers: call.headers, bodies: []) : ExchangeMask(row.recorded)
         self.row = row
-        path = mask.shown(call.path)
-        query = String(mask.shown("?\(URLParts(requestTarget: call.target).query ?? "")").dropFirst())
+        path = mask.masked(call.path)
+        query = String(mask.masked("?\(URLParts(requestTarget: call.target).query ?? "")").dropFirst())
         self.violations = violations.map { Problem($0, mask) }
         ignored = checked.input.ignored
         hint = row.notes.hint.map { mask.withoutRepetitions($0) }
@@ -51,7 +51,7 @@ extension MaskedRequest.Problem {
             case .value, .requestBody, .pathParameter, .queryParameter, .requestHeader, .cookie: false
             }
         let isBody = location == .requestBody || location == .responseBody
-        let found = SecretMask.shown(found: mask.withoutRepetitions(violation.found), at: violation.pointer)
+        let found = SecretMask.masked(found: mask.withoutRepetitions(violation.found), at: violation.pointer)
         let sentence = "expected \(violation.expected), found \(found)"
         self.init(
             side: isInResponse ? "answer" : "request", pointer: violation.pointer,

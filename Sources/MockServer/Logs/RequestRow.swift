@@ -59,14 +59,14 @@ struct RequestRow: LogRow {
     // MARK: JSON for the control API
 
     var summary: JSONObject {
-        let shown = MaskedRequest(self)
+        let masked = MaskedRequest(self)
         return [
-            "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(shown.method),
-            "path": .string(shown.path), "query": .string(shown.query),
+            "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(masked.method),
+            "path": .string(masked.path), "query": .string(masked.query),
             "operation": operation.map(JSON.string) ?? .null, "status": status == 0 ? .null : .int(Int64(status)),
             "milliseconds": milliseconds, "fault": notes.fault.map(JSON.string) ?? .null,
-            "differences": .array(differences.map(\.json)), "violations": .array(shown.violations.map(\.json)),
-            "ignored": .array(shown.ignored.map(\.json)), "hint": shown.hint.map(JSON.string) ?? .null,
+            "differences": .array(differences.map(\.json)), "violations": .array(masked.violations.map(\.json)),
+            "ignored": .array(masked.ignored.map(\.json)), "hint": masked.hint.map(JSON.string) ?? .null,
         ]
     }
 
@@ -116,8 +116,8 @@ extension JSON {
         -> JSON
     {
         var fields = JSONObject()
-        for (name, value) in headers { fields.add(header: name, mask.shown(value, ofHeader: name)) }
-        let text = mask.shown(body: body)
+        for (name, value) in headers { fields.add(header: name, mask.masked(value, ofHeader: name)) }
+        let text = mask.masked(body: body)
         let json: JSON = body.isEmpty ? .null : (try? JSON.parse(text)) ?? .string(text)
         var message: JSONObject = ["headers": .object(fields), "body": json]
         if json.hasInexactNumber { message["text"] = .string(text) }

@@ -14,8 +14,8 @@ struct SearchEntry: Sendable {
 
     init(method: String, url: String, status: String, labels: [String?], bodies: [[UInt8]], mask: ExchangeMask) {
         (self.method, self.status) = (method, status)
-        let url = Self.withDecoded(mask.shown(url))
-        let bodies = bodies.map { Self.withDecoded(mask.shown(body: $0)) }
+        let url = Self.withDecoded(mask.masked(url))
+        let bodies = bodies.map { Self.withDecoded(mask.masked(body: $0)) }
         self.url = SearchText(url)
         text = SearchText(([method, status, url] + labels.compactMap(\.self) + bodies).joined(separator: " "))
     }

@@ -38,7 +38,7 @@ final class Recorder: Clearable, WorldObserver {
         var window = RecordingWindow(start)
         // A world that opens its database runs what is overdue.
         if resumed != nil { _ = window.append(.tick, at: world.now(wall: wall), wall: wall) }
-        if budget.mostRows == 0 { window.dropAll(because: "the server keeps no logs") }
+        if budget.maximumRows == 0 { window.dropAll(because: "the server keeps no logs") }
         contents = Mutex(Contents(window: window))
     }
 
@@ -53,7 +53,7 @@ final class Recorder: Clearable, WorldObserver {
     }
 
     var bytes: Int { contents.withLock(\.window.bytes) }
-    private var isEnabled: Bool { budget.mostRows > 0 }
+    private var isEnabled: Bool { budget.maximumRows > 0 }
 
     /// Handles `GET /__admin/recording`. The file is built outside the actor, so that requests need not wait for it.
     static func export(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {

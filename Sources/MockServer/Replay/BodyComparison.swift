@@ -13,10 +13,10 @@ struct BodyDifference: CustomStringConvertible {
 
     var description: String {
         let place = path.isEmpty ? "the body" : path.map { "/\($0)" }.joined()
-        return "\(place) is \(Self.shown(replayed)), but \(Self.shown(recorded)) was recorded"
+        return "\(place) is \(Self.formatted(replayed)), but \(Self.formatted(recorded)) was recorded"
     }
 
-    private static func shown(_ value: JSON?) -> String {
+    private static func formatted(_ value: JSON?) -> String {
         guard let text = value?.text else { return "nothing" }
         return text.count > 200 ? "\(text.prefix(200))…" : text
     }

@@ -48,7 +48,7 @@ final class MissingHandlers: Sendable {
     func forgetJobs() { state.withLock { $0 = State() } }
 
     private static func finding(_ completed: CompletedDelivery, _ status: Int) -> Finding {
-        let path = URLParts(completed.mask.shown(completed.delivery.url)).path
+        let path = URLParts(completed.mask.masked(completed.delivery.url)).path
         let call = "\(completed.delivery.method) \(path.isEmpty ? "/" : path)"
         var message = "every webhook of a job got \(status) from \(call)"
         var advice = "Check that the executor's \(status == 404 ? "URL" : "method") matches a route of the application."

@@ -182,7 +182,7 @@ struct Router: Sendable {
             logger.error(
                 "contract violation \(violation)",
                 metadata: [
-                    "method": "\(call.method)", "path": "\(SecretMask.shown(url: call.path))", "world": "\(world)",
+                    "method": "\(call.method)", "path": "\(SecretMask.masked(url: call.path))", "world": "\(world)",
                 ])
         }
     }
@@ -190,7 +190,7 @@ struct Router: Sendable {
     /// The headers, the bodies and the query are not logged, because they may contain secrets.
     private func log(_ method: String, _ path: String, _ response: HTTPResponse, took: Duration) {
         logger.debug(
-            "\(method) \(SecretMask.shown(url: path)) \(response.status)",
+            "\(method) \(SecretMask.masked(url: path)) \(response.status)",
             metadata: [
                 "bytes": "\(response.encoded?.length.map(String.init) ?? "unknown")",
                 "microseconds": "\(Int(took / .microseconds(1)))",

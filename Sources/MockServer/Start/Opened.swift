@@ -38,7 +38,7 @@ struct Opened {
                 Worlds.Recipe(
                     options: world, databasePath: options.databasePath, document: document, clock: clock,
                     deliveryClient: deliveryClient, statistics: statistics, logger: options.logger,
-                    limit: options.worldLimit, logBudget: LogBudget(mostRows: options.recordLimit),
+                    limit: options.worldLimit, logBudget: LogBudget(maximumRows: options.recordLimit),
                     instruments: options.instruments, certificate: options.certificate))
         } catch {
             throw Self.reason(error, options)

@@ -9,7 +9,7 @@ extension FailureReport {
         if let next = facts.nextRun { return ["\(state); next run \(next.rfc3339())"] }
         return ["\(state); no upcoming run"]
             + facts.idleJobs.map { job in
-                "  job \(job.id.shown), \(job.spec.isEmpty ? "one-time" : "`\(job.spec)`"): \(job.reason)"
+                "  job \(job.id.plainText), \(job.spec.isEmpty ? "one-time" : "`\(job.spec)`"): \(job.reason)"
             }
     }
 
@@ -41,7 +41,7 @@ extension RequestRow {
         guard wall.distance(from: notes.at) > .days(1) else { return nil }
         let body = (try? JSON.parse(call.body)) ?? .null
         let fields: [String] = (body.arrayValue ?? [body]).flatMap { object in
-            ["startDate", "endDate", "run_date", "start_date", "end_date"].map { object.shown($0) }
+            ["startDate", "endDate", "run_date", "start_date", "end_date"].map { object.plainText($0) }
         }
         return (fields + call.query.map(\.value)).compactMap { Instant(text: $0, in: .utc) }.first { date in
             date.distance(from: wall) < min(.days(32), date.distance(from: notes.at))

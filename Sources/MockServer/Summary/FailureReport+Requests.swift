@@ -48,8 +48,8 @@ extension FailureReport {
             let unset = Array("\(field)\"0001-01-01T00:00:00Z\"".utf8)
             return requests.contains { $0.row.responseBody.firstRange(of: unset) != nil }
         }
-        let met = facts.metQuirks + shown.filter { !facts.metQuirks.contains($0) }
-        let items = met.map { ["  \($0.name): \($0.facts.server)"] + details([$0.facts.instead]) }
+        let triggered = facts.triggeredQuirks + shown.filter { !facts.triggeredQuirks.contains($0) }
+        let items = triggered.map { ["  \($0.name): \($0.facts.server)"] + details([$0.facts.instead]) }
         return section("quirks of the real server that the test met:", items, limit: items.count)
     }
 

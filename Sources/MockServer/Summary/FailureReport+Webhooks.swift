@@ -16,7 +16,7 @@ extension FailureReport {
             if outcome.succeeded {
                 arrived.add(delivery, to: place)
             } else {
-                let jobs = delivery.delivery.cause.jobs.map(\.shown).joined(separator: ", ")
+                let jobs = delivery.delivery.cause.jobs.map(\.plainText).joined(separator: ", ")
                 let reason = outcome.description + suffix(forFaults: delivery.faultNames)
                 failed.add(delivery, to: "job \(jobs) to \(place): \(reason)")
             }
@@ -39,7 +39,7 @@ extension FailureReport {
         let items = pending.map { row in
             let cause = row.delivery.cause
             let seconds = row.waited.components.seconds
-            let jobs = cause.jobs.map(\.shown).joined(separator: ", ")
+            let jobs = cause.jobs.map(\.plainText).joined(separator: ", ")
             let subject = jobs.isEmpty ? "a test invocation" : "job \(jobs)"
             return ["  \(cause.at.rfc3339()) \(subject) to \(row.maskedURL): no response after \(seconds) s"]
         }

@@ -41,7 +41,7 @@ struct FailureReport {
     private var runs: [String] {
         let items = failedRuns.map { run in
             let times = run.count > 1 ? " (\(run.count) times)" : ""
-            return ["  \(run.at.rfc3339()) job \(run.job.shown): \(run.reason)\(times)"]
+            return ["  \(run.at.rfc3339()) job \(run.job.plainText): \(run.reason)\(times)"]
         }
         return section("runs that failed or were skipped:", items, limit: 2 * Self.longList)
     }
@@ -70,10 +70,10 @@ struct FailureReport {
 
     /// The start of a response's body on one line, without Scheduler0's envelope.
     func excerpt(of body: [UInt8], _ mask: ExchangeMask) -> String {
-        let text = mask.shown(body: body)
+        let text = mask.masked(body: body)
         let json = (try? JSON.parse(text)) ?? .string(text)
-        let words = (json["data"] ?? json).shown.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        return PlainText.short(words, Self.bodyCharacters)
+        let message = (json["data"] ?? json).plainText.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        return PlainText.short(message, Self.bodyCharacters)
     }
 
     func suffix(forFaults names: String?) -> String { names.map { "  (fault \($0))" } ?? "" }

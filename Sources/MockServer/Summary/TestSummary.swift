@@ -38,7 +38,7 @@ enum TestSummary {
 
 extension JSON {
     /// A field as a report shows it: a string without quotes, and nothing for null or a missing field.
-    func shown(_ field: String) -> String { self[field]?.shown ?? "" }
+    func plainText(_ field: String) -> String { self[field]?.plainText ?? "" }
 
-    var shown: String { stringValue ?? (isNull ? "" : text) }
+    var plainText: String { stringValue ?? (isNull ? "" : text) }
 }

@@ -16,8 +16,8 @@ struct WorldFacts: Sendable {
     let quotaNotice: String?
     let unsentWebhookNotices: [String]
     let workerNotices: [String]
-    let metQuirks: [Quirk]
-    /// The active quirks about unset dates. They affect nearly every response, so `metQuirks` does not track them.
+    let triggeredQuirks: [Quirk]
+    /// The active quirks about unset dates. They affect nearly every response, so `triggeredQuirks` does not track them.
     let dateQuirks: [Quirk]
 
     init(_ turn: WorldTurn, host: String?) {
@@ -36,7 +36,7 @@ struct WorldFacts: Sendable {
         quotaNotice = world.quotaNotice
         unsentWebhookNotices = world.unsentWebhookNotices
         workerNotices = world.workerNotices
-        metQuirks = world.metQuirks
+        triggeredQuirks = world.triggeredQuirks
         dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { world.isOn($0) }
     }
 }

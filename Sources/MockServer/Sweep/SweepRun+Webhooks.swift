@@ -6,7 +6,7 @@ import WireJSON
 
 /// What a run remembers of its webhooks.
 struct SweptWebhooks {
-    fileprivate static let mostNamedHandlers = 10
+    fileprivate static let maximumNamedHandlers = 10
 
     /// The rows of the delivery log that the sweep has caused. The test does not see them.
     fileprivate(set) var hiddenRows: Set<Int64> = []
@@ -99,10 +99,10 @@ extension SweepRun {
     /// Remembers the handlers that a result may be about: those that failed, or got a webhook that the variant changed.
     private mutating func noteHandler(of delivery: Delivery, _ response: CopyCheck.Response) {
         let isAffected = delivery.isCopy || !delivery.cause.faults.isEmpty || !response.outcome.succeeded
-        guard isAffected, delivery.fault?.end == nil, trace.handlers.count < SweptWebhooks.mostNamedHandlers else {
+        guard isAffected, delivery.fault?.end == nil, trace.handlers.count < SweptWebhooks.maximumNamedHandlers else {
             return
         }
-        let name = response.handler.location ?? SecretMask.shown(text: delivery.route)
+        let name = response.handler.location ?? SecretMask.masked(text: delivery.route)
         if !trace.handlers.contains(name) { trace.handlers.append(name) }
     }
 

@@ -12,7 +12,7 @@ enum DecodedCheck {
         let world = context.worlds.find(context.name)
         let api = (try? world?.test.setUp())?.environment.api ?? context.worlds.statistics.liveReport.api ?? .standard
         let row = try row(body.number("request"), preferring: api, in: world?.requests.rows)
-        let call = "\(row.call.sentMethod) \(SecretMask.shown(url: row.call.path)) (request \(row.id))"
+        let call = "\(row.call.sentMethod) \(SecretMask.masked(url: row.call.path)) (request \(row.id))"
         guard row.isSuccess, let response = try? JSON.parse(row.responseBody).withoutNewFields,
             !row.api.wrapsResults || response["data"] != .none
         else {

@@ -74,7 +74,7 @@ struct TestEnvironment: Sendable {
     }
 
     private static func nonEmptyStrings(_ object: JSON?) -> [String: String] {
-        let pairs = (object?.objectValue ?? [:]).map { ($0.key, $0.value.shown) }
+        let pairs = (object?.objectValue ?? [:]).map { ($0.key, $0.value.plainText) }
         return Dictionary(pairs) { $1 }.filter { !$0.value.isEmpty }
     }
 

@@ -77,7 +77,7 @@ struct TestSetUp: Sendable {
 
     private static func variant(in options: JSON) throws(ControlError) -> Variant? {
         do {
-            let id = options.shown("variant")
+            let id = options.plainText("variant")
             return id.isEmpty ? nil : try Variant(id: id, .builtIn)
         } catch {
             throw ControlError(status: 400, error: "\(error)", hint: "see docs/sweep.md")

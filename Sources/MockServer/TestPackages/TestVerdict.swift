@@ -14,10 +14,12 @@ enum TestVerdict {
         let setUp = try world.test.setUp()
         let hasPassed = body.text("outcome") == "passed"
         let isUnfinished = body.text("outcome") == "unfinished"
-        let met = isUnfinished ? [] : world.test.takeNew(setUp.strictMode.findings(in: world.reports.own.report))
-        let findings = hasPassed ? met.compactMap(setUp.strictMode.failure) : []
+        let newFindings =
+            isUnfinished ? [] : world.test.takeNew(setUp.strictMode.findings(in: world.reports.own.report))
+        let findings = hasPassed ? newFindings.compactMap(setUp.strictMode.failure) : []
         // `exec` prints a summary of its own.
-        let notices = setUp.environment.exec == nil ? met.filter { setUp.strictMode.failure(for: $0) == nil } : []
+        let notices =
+            setUp.environment.exec == nil ? newFindings.filter { setUp.strictMode.failure(for: $0) == nil } : []
         if !body.flag("expectsFailure") { world.reports.add(failures: findings) }
         var failure = StrictMode.lines(findings)
         var warnings: [String] = []

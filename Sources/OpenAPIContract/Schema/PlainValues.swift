@@ -4,7 +4,7 @@ import WireJSON
 /// response. All other values go through the full evaluator.
 struct PlainValues: Sendable {
     private var types: TypeSet = []
-    private var (least, most) = (Int64.min, Int64.max)
+    private var (lowest, highest) = (Int64.min, Int64.max)
 
     init(_ rules: SchemaRules) {
         guard rules.always == nil, rules.constant == nil, rules.allowedValues == nil, rules.applicators.isEmpty
@@ -13,8 +13,8 @@ struct PlainValues: Sendable {
         if !rules.strings.isEmpty { types.remove(.string) }
         for rule in rules.numbers {
             switch rule {
-            case .minimum(.int(let limit), isExclusive: false, _): least = max(least, limit)
-            case .maximum(.int(let limit), isExclusive: false, _): most = min(most, limit)
+            case .minimum(.int(let limit), isExclusive: false, _): lowest = max(lowest, limit)
+            case .maximum(.int(let limit), isExclusive: false, _): highest = min(highest, limit)
             case .format(.int64): break
             default: types.remove(.integer)
             }
@@ -25,7 +25,7 @@ struct PlainValues: Sendable {
         switch value {
         case .null: types.contains(.null)
         case .bool: types.contains(.boolean)
-        case .int(let number): types.contains(.integer) && least <= number && number <= most
+        case .int(let number): types.contains(.integer) && lowest <= number && number <= highest
         case .string: types.contains(.string)
         case .double, .bigNumber, .array, .object: false
         }

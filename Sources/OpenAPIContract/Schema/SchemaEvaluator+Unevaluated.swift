@@ -35,24 +35,24 @@ extension SchemaEvaluator {
 
     /// Returns the subschemas that `node` applies to the value itself and that accept it. The items and fields that
     /// they cover count as evaluated.
-    private mutating func metSubschemas(of node: SchemaNode, _ value: JSON) -> [Int] {
-        var met: [Int] = []
+    private mutating func matchingSubschemas(of node: SchemaNode, _ value: JSON) -> [Int] {
+        var matching: [Int] = []
         for applicator in node.rules.applicators {
             switch applicator {
-            case .reference(let target): met.append(target)
-            case .dynamicReference(let initial, let schemas): met.append(dynamicTarget(initial, schemas))
-            case .allOf(let schemas): met += schemas
-            case .anyOf(let schemas), .oneOf(let schemas): met += schemas.filter { holds(value, $0) }
+            case .reference(let target): matching.append(target)
+            case .dynamicReference(let initial, let schemas): matching.append(dynamicTarget(initial, schemas))
+            case .allOf(let schemas): matching += schemas
+            case .anyOf(let schemas), .oneOf(let schemas): matching += schemas.filter { holds(value, $0) }
             case .not: break
             case .conditional(let condition, let consequence, let alternative):
                 let isMet = holds(value, condition)
-                if isMet { met.append(condition) }
-                if let schema = isMet ? consequence : alternative { met.append(schema) }
+                if isMet { matching.append(condition) }
+                if let schema = isMet ? consequence : alternative { matching.append(schema) }
             case .dependentSchemas(let entries):
-                for entry in entries where value[entry.name] != nil { met.append(entry.schema) }
+                for entry in entries where value[entry.name] != nil { matching.append(entry.schema) }
             }
         }
-        return met
+        return matching
     }
 
     private mutating func markSeenElements(of elements: [JSON], _ node: SchemaNode, _ seen: inout [Bool]) {
@@ -66,7 +66,7 @@ extension SchemaEvaluator {
                 }
             }
         }
-        for schema in metSubschemas(of: node, .array(elements)) {
+        for schema in matchingSubschemas(of: node, .array(elements)) {
             markSeenElements(of: elements, nodes[schema], &seen)
             if nodes[schema].rules.unevaluatedItems != nil { seen = seen.map { _ in true } }
         }
@@ -81,7 +81,7 @@ extension SchemaEvaluator {
                     || rules.patternProperties.contains { $0.pattern.matches(member.key) ?? false }
             }
         }
-        for schema in metSubschemas(of: node, .object(object)) {
+        for schema in matchingSubschemas(of: node, .object(object)) {
             markSeenMembers(of: object, nodes[schema], &seen)
             if nodes[schema].rules.unevaluatedProperties != nil { seen = seen.map { _ in true } }
         }

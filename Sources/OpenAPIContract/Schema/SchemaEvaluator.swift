@@ -96,7 +96,7 @@ struct SchemaEvaluator {
             return always || fail(node, "false", expected: "nothing at all", found: value.shortDescription)
         }
         if node.rules.types != .all, !node.rules.types.contains(TypeSet(of: value)) {
-            return fail(node, "type", expected: node.rules.types.words, found: value.shortDescription)
+            return fail(node, "type", expected: node.rules.types.description, found: value.shortDescription)
         }
         var isValid = checkGivenValues(value, node)
         guard isValid || isExplaining else { return false }

@@ -46,7 +46,7 @@ struct TypeSet: OptionSet, Sendable {
     }
 
     /// The types as messages show them, such as `string or null`.
-    var words: String {
+    var description: String {
         var names: [String] = []
         if contains(.object) { names.append("object") }
         if contains(.array) { names.append("array") }

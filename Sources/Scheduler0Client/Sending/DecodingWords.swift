@@ -1,6 +1,6 @@
 /// Turns a `DecodingError` into a message that says what is wrong with the response.
 enum DecodingWords {
-    static func words(for error: any Error) -> String {
+    static func message(for error: any Error) -> String {
         guard let error = error as? DecodingError else { return "\(error)" }
         return switch error {
         case .typeMismatch(let type, let context): "\(place(context)) is not of type \(type)"

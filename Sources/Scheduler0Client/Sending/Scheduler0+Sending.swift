@@ -86,7 +86,7 @@ extension Scheduler0 {
         do {
             envelope = try JSONDecoder().decode(Envelope<Content>.self, from: Data(response.body))
         } catch {
-            throw .unexpected(response, DecodingWords.words(for: error))
+            throw .unexpected(response, DecodingWords.message(for: error))
         }
         switch envelope {
         case .content(let content): return content

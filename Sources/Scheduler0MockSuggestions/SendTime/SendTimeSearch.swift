@@ -83,7 +83,7 @@ struct SendTimeSearch {
         let last = windowEnd.milliseconds.flooredQuotient(by: step)
         var found = Found()
         guard first <= last else { return found }
-        guard (last - first) * Int64(request.recipients.count) < Self.mostEvaluations else {
+        guard (last - first) * Int64(request.recipients.count) < Self.maximumEvaluations else {
             throw .searchTooLarge(candidates: last - first + 1)
         }
         var candidates: [Candidate] = []
@@ -102,7 +102,7 @@ struct SendTimeSearch {
     }
 
     /// This allows a year of half-hour candidates for a hundred recipients, which takes a second or two.
-    private static let mostEvaluations: Int64 = 2_000_000
+    private static let maximumEvaluations: Int64 = 2_000_000
 
     /// Picks the suggestions from `candidates`, which are sorted best first. With `diversify_suggestions`, one that is
     /// too close to a better one is used only if there are not enough others. An urgent message needs one fewer,

@@ -143,9 +143,10 @@ final class ClientExchange {
         connection = nil
         guard !isOver else { return }
         if answer != nil, case .beginning = reading { return end(partialResult) }
-        let words = error.map(NetworkErrorWords.describe) ?? "the connection was closed before the answer was complete"
-        guard isOnKeptConnection, answer == nil else { return end(.failure(.unanswered(words))) }
-        repeatedAfter = words
+        let message =
+            error.map(NetworkErrorWords.describe) ?? "the connection was closed before the answer was complete"
+        guard isOnKeptConnection, answer == nil else { return end(.failure(.unanswered(message))) }
+        repeatedAfter = message
         connect()
     }
 

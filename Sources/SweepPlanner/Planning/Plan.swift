@@ -5,7 +5,7 @@ package struct Plan: Codable, Sendable {
     package static let defaultBudget = 200
     /// The maximum number of calls without a stack that get faults, for each operation and `Point.kind`. Without a
     /// stack, calls from one loop look like calls from different lines, and each would get its own variants.
-    private static let mostRequestsPerOperation = 5
+    private static let maximumRequestsPerOperation = 5
     private static let duplicates: [Variant.TestEvent] = [.webhookTwice, .webhookOverlap]
 
     /// The IDs of the variants, the default ones first.
@@ -35,7 +35,7 @@ package struct Plan: Codable, Sendable {
         }
         let points = passing.worlds.flatMap { Self.points($0.applicationCalls) }
         let (sites, omitted) = Self.sites(among: points)
-        skip(omitted, "more than \(Self.mostRequestsPerOperation) different requests of one operation")
+        skip(omitted, "more than \(Self.maximumRequestsPerOperation) different requests of one operation")
         var faults = Self.events(at: sites, catalogue) + Self.events(of: trace) + Self.handlerEvents(of: trace)
         let ownCalls = Self.points(trace.testCalls)
         var seenOperations: Set<String> = []
@@ -130,7 +130,7 @@ package struct Plan: Codable, Sendable {
             guard point.line == nil else { return true }
             let key = [point.call.operation, point.kind]
             requests[key, default: 0] += 1
-            return requests[key, default: 0] <= mostRequestsPerOperation
+            return requests[key, default: 0] <= maximumRequestsPerOperation
         }
         return (sites, distinct.count - sites.count)
     }

@@ -23,7 +23,7 @@ struct SummaryText {
     private typealias Field = (name: String, text: String?)
 
     /// The maximum number of tests that the summary names for one reason. The reports name all of them.
-    private static let mostNamedTests = 10
+    private static let maximumNamedTests = 10
     /// These fields are never wrapped, because users paste them.
     private static let pastedFields = ["Reproduce", "Marker", "Recording", "Accept"]
 
@@ -126,7 +126,7 @@ struct SummaryText {
     }
 
     private func shortened(_ names: [String]) -> [String] {
-        names.prefix(Self.mostNamedTests) + andMore(names.count - Self.mostNamedTests)
+        names.prefix(Self.maximumNamedTests) + andMore(names.count - Self.maximumNamedTests)
     }
 
     private mutating func addSection(_ title: String, _ items: [String]) {

@@ -5,7 +5,7 @@ extension Variant {
         "A webhook can be for a record that is gone, or for a job that you do not know. Respond with 2xx to those."
 
     /// The event in plain words.
-    func words(route: String?, _ catalogue: FaultCatalogue) -> String {
+    func title(route: String?, _ catalogue: FaultCatalogue) -> String {
         let call = route ?? "the request"
         switch self {
         case .request(let event, _, _):
@@ -16,12 +16,12 @@ extension Variant {
         case .realServer(let names, _):
             let facts = (names ?? []).compactMap { catalogue.quirk($0)?.summary }
             return facts.isEmpty ? "The server had the real server's quirks" : facts.joined(separator: " ")
-        case .start(let event, let start): return "The test started \(event.words) (\(start))"
+        case .start(let event, let start): return "The test started \(event.phrase) (\(start))"
         case .dependency(let name, _): return "\(name) failed once while a webhook was being handled"
         case .checkingHandler(let base):
-            let event = base.words(route: route, catalogue)
+            let event = base.title(route: route, catalogue)
             return "\(event)\(event.hasSuffix(".") ? "" : ".") Then the handler failed every attempt of a run"
-        case .checkingRepeat: return base.words(route: route, catalogue)
+        case .checkingRepeat: return base.title(route: route, catalogue)
         }
     }
 
@@ -71,7 +71,7 @@ extension Variant {
 }
 
 extension CalendarEvent {
-    fileprivate var words: String {
+    fileprivate var phrase: String {
         switch self {
         case .monthEnd: "on the last day of a month"
         case .leapDay: "on 29 February"

@@ -101,7 +101,7 @@ struct AccountReader: Sendable {
     /// The `data` of the response. Waits and retries after a rate limit or a gateway error.
     private func get(_ path: String, attempt: Int = 1) async throws -> JSON {
         let request = TransportRequest(method: "GET", url: "\(target.baseURL)/api/v1/\(path)", headers: headers)
-        let call = "GET \(SecretMask.shown(url: request.url))"
+        let call = "GET \(SecretMask.masked(url: request.url))"
         let response: TransportResponse
         do {
             response = try await (target.transport ?? HTTPTransport.shared).exchange(request, timeout: .seconds(60))
@@ -120,7 +120,7 @@ struct AccountReader: Sendable {
         guard response.status == 200, let body = try? JSON.parse(response.body), body["success"] == true,
             let data = body["data"], data.objectValue != nil
         else {
-            let text = SecretMask.shown(text: String(decoding: response.body, as: UTF8.self))
+            let text = SecretMask.masked(text: String(decoding: response.body, as: UTF8.self))
             throw ErrorResponse(
                 status: response.status,
                 message: "\(call) returned \(response.status): \(PlainText.short(PlainText.oneLine(text), 200))")

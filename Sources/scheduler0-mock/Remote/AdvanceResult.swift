@@ -53,7 +53,7 @@ struct AdvanceResult {
         let counts = try Self.counts(of: after, from: from, to: max(latest, response.to.instant), client)
         let causes = failures.filter { $0.state == "failed" }.map { ($0.jobID, $0.reason) }
         let webhooks = try client.webhooks(
-            matching: "outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)")
+            matching: "outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.maximumRows)")
         let reasons = try Self.failureReasons(of: after, webhooks: webhooks, waitsForWorkers, client)
             .merging(Dictionary(causes) { $1 }) { detailed, _ in detailed }
 

@@ -2,7 +2,7 @@
 extension ControlClient {
     func clock() throws -> Remote.Clock { try get("clock", as: Remote.Clock.self) }
 
-    func jobList() throws -> Remote.JobList { try get("jobs?limit=\(Self.mostRows)", as: Remote.JobList.self) }
+    func jobList() throws -> Remote.JobList { try get("jobs?limit=\(Self.maximumRows)", as: Remote.JobList.self) }
 
     func faults() throws -> Remote.FaultList { try get("faults", as: Remote.FaultList.self) }
 

@@ -6,7 +6,7 @@ import WireJSON
 /// Calls the control API of one world. Every error ends the command with exit code 2.
 struct ControlClient: Sendable {
     /// The largest `limit` that the lists of the control API accept.
-    static let mostRows = 100_000
+    static let maximumRows = 100_000
     static let usualWait = Duration.seconds(120)
     /// The timeout for requests that may take very long, because the world is large or a handler is paused.
     static let longestWait = Duration.seconds(1_000_000)
@@ -20,7 +20,8 @@ struct ControlClient: Sendable {
 
     var notAMock: CommandFailure {
         .cannotStart(
-            "\(SecretMask.shown(url: url)) has no control API: it is not a scheduler0-mock, or it runs with --no-admin")
+            "\(SecretMask.masked(url: url)) has no control API: it is not a scheduler0-mock, or it runs with --no-admin"
+        )
     }
 
     /// Sends a request, and returns the response for the caller to decode.
@@ -71,7 +72,7 @@ struct ControlClient: Sendable {
         request.receiver = receiver
         do { return try await http.send(request, within: timeout) } catch {
             throw CommandFailure.noServer(
-                "no server at \(SecretMask.shown(url: url)) (\(error)). Start one with 'scheduler0-mock serve', "
+                "no server at \(SecretMask.masked(url: url)) (\(error)). Start one with 'scheduler0-mock serve', "
                     + "or give its address with --url.")
         }
     }

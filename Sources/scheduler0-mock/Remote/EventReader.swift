@@ -91,7 +91,7 @@ struct EventReader {
         var entries: [(kind: Kind, row: Remote.LogRow)] = []
         for (name, kind) in Self.logs {
             let last = newestRows[kind, default: 0]
-            let rows = try client.call("GET", "\(name)?since=\(last)&limit=\(ControlClient.mostRows)")
+            let rows = try client.call("GET", "\(name)?since=\(last)&limit=\(ControlClient.maximumRows)")
                 .required(name, as: [Remote.LogRow].self)
             if let first = rows.first?.id, first > last + 1 {
                 client.note("\(first - last - 1) \(name) left the log before they could be printed.")

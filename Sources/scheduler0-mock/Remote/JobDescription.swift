@@ -24,7 +24,7 @@ struct JobDescription {
     init(_ job: ListedJob, _ client: ControlClient) throws {
         self.job = job
         let id = PercentEncoding.segment(job.id.text)
-        let resources = try client.call("GET", "resources?limit=\(ControlClient.mostRows)")
+        let resources = try client.call("GET", "resources?limit=\(ControlClient.maximumRows)")
         let executors = try resources.required("executors", as: Remote.ExecutorList.self).rows
         executor = executors.first { $0.id == job.row.executorID }
         forwardedURL = try client.forwardedURL(ofExecutor: job.row.executorID)
@@ -76,7 +76,7 @@ struct JobDescription {
             return common + details.rows.map { ($0.heading, [$0.value?.masked]) }
         }
         return [
-            ("Data", SecretMask.shown(text: row.data.raw).escapedLines), ("Schedule", [schedule, row.spec]),
+            ("Data", SecretMask.masked(text: row.data.raw).escapedLines), ("Schedule", [schedule, row.spec]),
             ("From", [row.startDate?.description]), ("Until", [row.endDate?.description]),
             ("Project", [row.projectID?.description]), ("Executor", executorLines),
             ("Retries", [row.retryMax > 0 ? "up to \(row.retryMax)" : "none"]),
@@ -101,7 +101,7 @@ struct JobDescription {
             case "local": "local: \(executor?.command?.masked ?? "")"
             default: executor?.cloudResourceURL?.masked
             }
-        let forwarding = forwardedURL.map { "forwarded to \(SecretMask.shown(url: $0))" }
+        let forwarding = forwardedURL.map { "forwarded to \(SecretMask.masked(url: $0))" }
         return ["\(id) (\(job.row.executorName ?? ""))", target, forwarding]
     }
 

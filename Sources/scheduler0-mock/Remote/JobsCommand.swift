@@ -47,12 +47,12 @@ struct JobsCommand: ParsableCommand {
     private func lines(_ jobs: [ListedJob], of total: Int64, clock: Remote.Clock) -> [String] {
         guard !jobs.isEmpty else { return [total == 0 ? "No jobs." : "No job matches."] }
         let isTerminal = Terminal.current != nil
-        let isLong = jobs.count > Terminal.mostRows
+        let isLong = jobs.count > Terminal.maximumRows
         let now = clock.now.instant
         var table = Table(header: ["ID", "DATA", "SCHEDULE", "NEXT RUN", "LAST RUN"])
         table.rows += jobs.map { isTerminal ? $0.terminalCells(now: now, isOneLine: isLong) : $0.pipedCells }
         var notes: [String] = []
-        if total > (isTerminal ? jobs.count : ControlClient.mostRows) {
+        if total > (isTerminal ? jobs.count : ControlClient.maximumRows) {
             notes.append("Showing \(jobs.count) of \(total) jobs.")
         }
         if isTerminal, isLong, filter.isEmpty {

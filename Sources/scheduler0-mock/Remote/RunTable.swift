@@ -3,7 +3,7 @@ import ContractReport
 /// The table and the totals that `advance` prints. On a terminal, a long table is reduced to its failures.
 struct RunTable {
     /// The maximum number of failures to list on a terminal. Each takes up to three lines.
-    private static let mostFailures = Terminal.mostRows / 3
+    private static let maximumFailures = Terminal.maximumRows / 3
 
     let result: AdvanceResult
 
@@ -11,7 +11,7 @@ struct RunTable {
         let rows = result.rows
         let counted = rows.reduce(0) { $0 + $1.runs }
         guard counted > 0 else { return [] }
-        let lines = Terminal.current != nil && rows.count > Terminal.mostRows ? failures : Self.table(rows)
+        let lines = Terminal.current != nil && rows.count > Terminal.maximumRows ? failures : Self.table(rows)
         guard counted < result.response.fired else { return lines }
         return lines
             + Terminal.fitted("The table counts only the \(counted) finished runs that are still in the history.")
@@ -19,7 +19,7 @@ struct RunTable {
 
     /// The runs that never began, which the table and the totals leave out.
     var skipped: [String] {
-        let shown = result.skipped.prefix(Terminal.current == nil ? .max : Self.mostFailures)
+        let shown = result.skipped.prefix(Terminal.current == nil ? .max : Self.maximumFailures)
         let lines = shown.flatMap { Terminal.fitted("Job \($0.jobID): \($0.reason)\($0.countSuffix).") }
         let rest = result.skipped.count - shown.count
         return rest > 0 ? lines + ["And \(rest) more like these; --json lists them."] : lines
@@ -46,7 +46,7 @@ struct RunTable {
         let failing = result.rows.filter(\.hasTrouble)
         let others = result.rows.count - failing.count
         guard !failing.isEmpty else { return ["\(others) jobs ran without a failure."] }
-        var lines = failing.count > Self.mostFailures ? Self.tableByReason(failing) : Self.table(failing)
+        var lines = failing.count > Self.maximumFailures ? Self.tableByReason(failing) : Self.table(failing)
         if others > 0 { lines.append("\(PlainText.count(others, "other job", "other jobs")) ran without a failure.") }
         return lines
     }
@@ -68,11 +68,11 @@ struct RunTable {
             ($1.value.count, $0.key) < ($0.value.count, $1.key)
         }
         var table = Table(header: ["JOBS", "OUTCOME"])
-        for (_, group) in groups.prefix(mostFailures) {
+        for (_, group) in groups.prefix(maximumFailures) {
             let ids = PlainText.list(group.map(\.id.description), limit: 3)
             table.rows.append([Table.Cell(ids), outcome(of: group)])
         }
-        let rest = groups.dropFirst(mostFailures).reduce(0) { $0 + $1.value.count }
+        let rest = groups.dropFirst(maximumFailures).reduce(0) { $0 + $1.value.count }
         if rest > 0 { table.rows.append([Table.Cell("\(rest) more"), Table.Cell("other reasons", colour: .red)]) }
         return table.lines()
             + Terminal.fitted("'scheduler0-mock jobs --outcome failed' lists the jobs whose last run failed.")

@@ -13,7 +13,7 @@ struct StatusCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let url = SecretMask.shown(url: client.url)
+        let url = SecretMask.masked(url: client.url)
         let login = try client.get("login", as: Remote.Login.self)
         let settings = try client.get("settings", as: Remote.Settings.self)
         let clock = try client.clock()

@@ -28,7 +28,7 @@ struct TailCommand: ParsableCommand {
                 let client = try remote.connect()
                 try reader.follow(client) {
                     isWaiting = false
-                    Standard.error.write("Following \(SecretMask.shown(url: client.url)); Ctrl-C stops.\n")
+                    Standard.error.write("Following \(SecretMask.masked(url: client.url)); Ctrl-C stops.\n")
                 } each: { kind, row in
                     guard try filter.isEmpty || kind == .request && filter.matches(Remote.Request(from: row)) else {
                         return

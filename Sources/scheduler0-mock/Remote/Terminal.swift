@@ -5,7 +5,7 @@ import ContractReport
 /// The terminal behind standard output.
 struct Terminal {
     /// A table with more rows is shortened, because it would scroll off a small screen.
-    static let mostRows = 15
+    static let maximumRows = 15
 
     let width: Int
 

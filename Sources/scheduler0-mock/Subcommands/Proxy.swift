@@ -86,9 +86,9 @@ struct Proxy: ParsableCommand {
             return proxy.report
         }
         try ReportFlags.write(report, to: destinations, environment)
-        let words = TerminalReport(report).verdict
-        if report.hasFailed { throw CommandFailure.checkFailed("proxy: \(words)") }
-        Standard.error.write("scheduler0-mock: proxy: \(words)\n")
+        let verdictLine = TerminalReport(report).verdict
+        if report.hasFailed { throw CommandFailure.checkFailed("proxy: \(verdictLine)") }
+        Standard.error.write("scheduler0-mock: proxy: \(verdictLine)\n")
     }
 
     private func options(_ environment: Environment) throws(CommandFailure) -> ProxyOptions {

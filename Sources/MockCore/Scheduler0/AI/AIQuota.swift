@@ -47,7 +47,7 @@ struct AIQuota {
 
     /// Returns the quota as responses report it. It appears used up while the fault `ai-quota-used` rejects the
     /// requests that use it. Reading the quota does not count as a match of that fault.
-    func shown(to request: Request) -> AIQuota {
+    func reported(to request: Request) -> AIQuota {
         let subjects = kind.paths.map { path in
             let call = HTTPRequest(method: "POST", path: Scheduler0.pathPrefix + path)
             return call.faultSubject(request.api.document.contract.operation(of: call))
@@ -56,9 +56,9 @@ struct AIQuota {
             (fault.effect as? AIFault)?.place == .quota && fault.isInEffect(at: request.now)
                 && subjects.contains(where: fault.rule.matches)
         }
-        var shown = self
-        if isUsedUp { shown.used = max(used, limit) }
-        return shown
+        var reported = self
+        if isUsedUp { reported.used = max(used, limit) }
+        return reported
     }
 
     var json: JSON { ["limit": .int(limit), "used": .int(used), "remaining": .int(remaining)] }
@@ -88,7 +88,7 @@ extension AIQuota {
         [
             "GET": { request in
                 let account = try Accounts.pathAccount(request)
-                let quota = try AIQuota(kind, account: account, request).shown(to: request)
+                let quota = try AIQuota(kind, account: account, request).reported(to: request)
                 return HTTPResponse.success([
                     "id": .int(account), "accountId": .int(account), "requestCount": .int(quota.remaining),
                     "monthlyLimit": .int(quota.limit), "dateCreated": .string(quota.periodStart.rfc3339()),

@@ -187,8 +187,8 @@ enum Accounts {
 
     private static func usage(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
-        let prompt = try AIQuota(.prompt, account: id, request).shown(to: request)
-        let classify = try AIQuota(.classify, account: id, request).shown(to: request)
+        let prompt = try AIQuota(.prompt, account: id, request).reported(to: request)
+        let classify = try AIQuota(.classify, account: id, request).reported(to: request)
         return .success([
             "accountId": .int(id), "periodStart": .string(prompt.periodStart.rfc3339()),
             "nextResetDate": .string(prompt.reset.rfc3339()), "prompt": prompt.json, "classify": classify.json,

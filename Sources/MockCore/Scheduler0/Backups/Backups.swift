@@ -14,18 +14,18 @@ enum Backups {
 
     private static func backup(_ request: Request) throws -> HTTPResponse {
         let name = try BackupNames(api: request.api, db: request.db).take(at: request.now)
-        return try start(AsyncTasks.backup, file: name, words: "backup initiated", request)
+        return try start(AsyncTasks.backup, file: name, message: "backup initiated", request)
     }
 
     /// The Go client 1.4.0 sends `{"destPath": "…"}` to this endpoint.
     private static func backupToFile(_ request: Request) throws -> HTTPResponse {
-        try start(AsyncTasks.backup, file: try path(request, ["destPath"]), words: "backup initiated", request)
+        try start(AsyncTasks.backup, file: try path(request, ["destPath"]), message: "backup initiated", request)
     }
 
     /// The body names the file in `filePath`. The Go client 1.4.0 uses `backupPath` instead.
     private static func restore(_ request: Request) throws -> HTTPResponse {
         let file = try path(request, ["filePath", "backupPath"])
-        return try start(AsyncTasks.restore, file: file, words: "restore initiated", request)
+        return try start(AsyncTasks.restore, file: file, message: "restore initiated", request)
     }
 
     private static func path(_ request: Request, _ names: [String]) throws -> String {
@@ -42,11 +42,12 @@ enum Backups {
         return path
     }
 
-    private static func start(_ service: String, file: String, words: String, _ request: Request) throws -> HTTPResponse
+    private static func start(_ service: String, file: String, message: String, _ request: Request) throws
+        -> HTTPResponse
     {
         let requestID = try AsyncTasks.enqueue(
             service: service, input: ["file": .string(file)], account: try owner(request), request)
-        return .success(["status": .string(words), "requestId": .string(requestID)], status: 202)
+        return .success(["status": .string(message), "requestId": .string(requestID)], status: 202)
     }
 
     /// The account that the task belongs to.

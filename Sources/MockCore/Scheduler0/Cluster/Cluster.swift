@@ -44,8 +44,10 @@ enum Cluster {
 
     private static func removeNode(_ request: Request) throws -> HTTPResponse {
         let id = try nodeID(request)
-        let there = "the real server returns 200 although there is no such node"
-        guard try isKnown(id, request) || request.api.isOnElseReport(.unknownNodesRemoved, when: .status(200), there)
+        let realBehaviour = "the real server returns 200 although there is no such node"
+        guard
+            try isKnown(id, request)
+                || request.api.isOnElseReport(.unknownNodesRemoved, when: .status(200), realBehaviour)
         else {
             throw Problem.nodeToRemoveUnknown(id)
         }

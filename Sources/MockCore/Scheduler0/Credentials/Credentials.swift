@@ -37,10 +37,10 @@ enum Credentials {
     private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Credential")
         let archived = try fields.bool("archived") ?? false
-        let scopeWords = try fields.strings("scopes") ?? []
+        let scopeNames = try fields.strings("scopes") ?? []
         let lifetime = lifetime(try fields.int("expiresInSeconds"))
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
-        let scopes = try scopes(scopeWords, request)
+        let scopes = try scopes(scopeNames, request)
         let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM credentials")
         let secret = request.api.identifiers.secret(number)
         let id = try request.db.insert(

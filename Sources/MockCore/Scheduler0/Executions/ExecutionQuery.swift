@@ -10,7 +10,7 @@ struct ExecutionQuery {
     let offset: Int64
     let orderClause: String
     /// The differences to report, each only if more than `rows` rows match the query.
-    private let differences: [(quirk: Quirk, rows: Int64, words: String)]
+    private let differences: [(quirk: Quirk, rows: Int64, message: String)]
 
     private static let columns = [
         "dateCreated": "date_created", "lastExecutionDateTime": "last_execution",
@@ -32,12 +32,12 @@ struct ExecutionQuery {
         let job = try Self.number(call, "jobId", invalid: "jobId")
         let state = try Self.state(call)
         let column = try Self.column(call)
-        let (here, there) = Self.directions(call)
-        let direction = request.has(.orderDirectionIgnored) ? there : here
+        let (inMock, onRealServer) = Self.directions(call)
+        let direction = request.has(.orderDirectionIgnored) ? onRealServer : inMock
         orderClause = "\(column) \(direction), id \(direction)"
         differences = [
             limit == nil ? (.fiftyExecutionsAPage, -1, "the real server's default limit is 50, not 10") : nil,
-            here == there ? nil : (.orderDirectionIgnored, 1, "the real server returns the newest first"),
+            inMock == onRealServer ? nil : (.orderDirectionIgnored, 1, "the real server returns the newest first"),
         ].compactMap(\.self)
         add("date_created >= ?", start)
         add("date_created <= ?", end)
@@ -91,16 +91,16 @@ struct ExecutionQuery {
     }
 
     /// The requested direction and the real server's, which is ascending only with both `orderBy` and upper-case `ASC`.
-    private static func directions(_ call: HTTPRequest) -> (here: String, there: String) {
+    private static func directions(_ call: HTTPRequest) -> (inMock: String, onRealServer: String) {
         let text = call.query("orderDirection") ?? ""
-        let isThere = text == "ASC" && call.query("orderBy") != nil
-        return (text.uppercased() == "ASC" ? "ASC" : "DESC", isThere ? "ASC" : "DESC")
+        let realServerAscends = text == "ASC" && call.query("orderBy") != nil
+        return (text.uppercased() == "ASC" ? "ASC" : "DESC", realServerAscends ? "ASC" : "DESC")
     }
 
     /// Reports the differences that matter for a result of `total` rows.
     func reportDifferences(total: Int64, _ api: Scheduler0) {
         for difference in differences where total > difference.rows {
-            _ = api.isOnElseReport(difference.quirk, difference.words)
+            _ = api.isOnElseReport(difference.quirk, difference.message)
         }
     }
 }

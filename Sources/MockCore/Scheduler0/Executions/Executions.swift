@@ -109,12 +109,12 @@ enum Executions {
 
     /// The cut-off for old logs. Documented: calendar months. Read in source: 30 days each.
     private static func keptSince(months: Int64, _ account: Int64, _ request: Request) throws -> Instant {
-        let (here, there) = (request.now.adding(months: -Int(months)), request.now - .days(months * 30))
+        let (inMock, onRealServer) = (request.now.adding(months: -Int(months)), request.now - .days(months * 30))
         let between = try request.db.count(
             "SELECT COUNT(*) FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?",
-            [account, min(here, there), max(here, there)])
-        let words = "the real server counts a month as 30 days, which affects \(between) rows"
-        return between > 0 && request.api.isOnElseReport(.monthsOfThirtyDays, words) ? there : here
+            [account, min(inMock, onRealServer), max(inMock, onRealServer)])
+        let message = "the real server counts a month as 30 days, which affects \(between) rows"
+        return between > 0 && request.api.isOnElseReport(.monthsOfThirtyDays, message) ? onRealServer : inMock
     }
 
     /// Read in source: server-behaviour 7.4, side effect.
@@ -123,9 +123,9 @@ enum Executions {
         let active = try request.db.count(
             "SELECT COUNT(*) FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'", [account])
         let left = try Quota(api: request.api, db: request.db).remaining(account: account)
-        let words = "the real server sets the \(active) active jobs of the account inactive"
+        let message = "the real server sets the \(active) active jobs of the account inactive"
         guard account != Accounts.systemID, active > 0, left > month,
-            request.api.isOnElseReport(.cleanupRetiresJobs, words)
+            request.api.isOnElseReport(.cleanupRetiresJobs, message)
         else { return }
         try Planner(api: request.api, db: request.db).deactivateAll(ofAccount: account)
     }

@@ -34,7 +34,7 @@ enum Executors {
             return try ListPage.ofRows(
                 total, request, plural: "executors", columns: orderColumns, index: ListIndex.executors(by:))
         } catch let problem as Problem {
-            try request.api.refuse(.executorListErrorsAreServerErrors, .executorListFailed(problem.words))
+            try request.api.refuse(.executorListErrorsAreServerErrors, .executorListFailed(problem.message))
             throw problem
         }
     }
@@ -44,10 +44,10 @@ enum Executors {
         let stored = try StoredExecutor.find(id, account: request.accountID, in: request.db, evenDeleted: true)
         if stored != nil { noteRead(of: id, request.api) }
         if let stored, stored.deletedBy == nil { return .success(stored.members(request.api).json) }
-        let there = stored == nil ? "an executor with id 0 and empty values" : "the deleted executor in full"
+        let realBehaviour = stored == nil ? "an executor with id 0 and empty values" : "the deleted executor in full"
         guard
             request.api.isOnElseReport(
-                .unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(there)")
+                .unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(realBehaviour)")
         else {
             throw Problem.executorUnknown(id)
         }
@@ -111,8 +111,8 @@ enum Executors {
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
-            let there = "the real server returns 200 with an executor of id 0, and changes nothing"
-            if request.api.isOnElseReport(.unknownExecutorIsZero, when: .status(200), there) {
+            let realBehaviour = "the real server returns 200 with an executor of id 0, and changes nothing"
+            if request.api.isOnElseReport(.unknownExecutorIsZero, when: .status(200), realBehaviour) {
                 return .success(StoredExecutor.zero)
             }
             throw Problem.executorUnknown(id)

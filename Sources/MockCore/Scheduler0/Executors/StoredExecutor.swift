@@ -71,11 +71,12 @@ struct StoredExecutor {
 
     /// Finds an executor of the request's account. The real server only hides a deleted executor from lists. The
     /// argument `evenDeleted` describes what it would do with one.
-    static func find(_ id: Int64, _ request: Request, evenDeleted there: String) throws -> StoredExecutor? {
+    static func find(_ id: Int64, _ request: Request, evenDeleted realBehaviour: String) throws -> StoredExecutor? {
         guard let found = try find(id, account: request.accountID, in: request.db, evenDeleted: true) else {
             return nil
         }
-        return found.deletedBy == nil || request.api.isOnElseReport(.deletedExecutorsWork, when: .status(200), there)
+        return found.deletedBy == nil
+            || request.api.isOnElseReport(.deletedExecutorsWork, when: .status(200), realBehaviour)
             ? found : nil
     }
 

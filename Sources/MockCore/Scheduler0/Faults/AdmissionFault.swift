@@ -61,12 +61,12 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
         case .keyRevoked, .starting, .leaderNotReady: return nil
         case .writeFailure, .leaderChange: return Self.notLeader
         case .noLeader, .follower:
-            let words = Self.clusterWords[route.operation.id]
-            return words.map { .failure(.string("node is not leader; cannot \($0.words)"), status: $0.status) }
+            let error = Self.clusterErrors[route.operation.id]
+            return error.map { .failure(.string("node is not leader; cannot \($0.action)"), status: $0.status) }
         }
     }
 
-    private static let clusterWords: [String: (words: String, status: Int)] = [
+    private static let clusterErrors: [String: (action: String, status: Int)] = [
         "addSelf": ("add self", 500), "removeSelf": ("remove self", 500), "addNode": ("add node", 403),
         "removeNode": ("remove node", 403), "promoteNode": ("promote node", 403), "demoteNode": ("demote node", 403),
         "transferLeadership": ("transfer leadership", 403),
@@ -76,7 +76,7 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
 
     private static func noService(_ why: String) -> HTTPResponse { unavailable("service is unavailable - \(why)") }
 
-    private static func unavailable(_ words: String) -> HTTPResponse { .failure(.string(words), status: 503) }
+    private static func unavailable(_ message: String) -> HTTPResponse { .failure(.string(message), status: 503) }
 
     /// The query is dropped. Callers that are peers get a bare 301, others a 302 with an empty envelope.
     private static func redirect(to leader: String, _ call: HTTPRequest) -> HTTPResponse {
@@ -89,10 +89,12 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
 extension Scheduler0 {
     /// The response of a fault that rejects the request, or nil if none does.
     func gate(_ route: Route, _ call: HTTPRequest) -> HTTPResponse? {
-        let met = engine.triggerFault(AdmissionFault.self, call.faultSubject(route.operation)) {
+        let triggered = engine.triggerFault(AdmissionFault.self, call.faultSubject(route.operation)) {
             $0.response(to: route, call, number: 1) != nil
         }
-        guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
+        guard let triggered, let response = triggered.effect.response(to: route, call, number: triggered.number) else {
+            return nil
+        }
         // The real server still runs the handler after it has written the redirect.
         // Read in source: server-behaviour 2.6, row 4f.
         guard response.status == 302, markTriggered(.followersAnswerTwice) else { return response }

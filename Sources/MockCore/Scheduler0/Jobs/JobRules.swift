@@ -75,13 +75,13 @@ struct JobRules {
         let isSent = sent.body.spec != nil
         let spec = isSent ? try? api.quirks.cronSpec(text) : api.timetables.spec(text)
         let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).cronSpec(text)
-        let isAcceptedThere = (try? Quirk.all.cronSpec(text)) != nil
+        let realServerAccepts = (try? Quirk.all.cronSpec(text)) != nil
         let place = "\(sent.place)/spec"
-        if isSent, isAcceptedThere != (secondsFirst != nil) {
-            let words = "spec `\(text)`: the real server \(isAcceptedThere ? "accepts" : "rejects") this spelling"
+        if isSent, realServerAccepts != (secondsFirst != nil) {
+            let message = "spec `\(text)`: the real server \(realServerAccepts ? "accepts" : "rejects") this spelling"
             let success = sent.isNew ? 202 : 200
-            let status = isAcceptedThere ? success : 400
-            _ = api.isOnElseReport(.cronLibrarySyntax, when: .status(status), at: place, words)
+            let status = realServerAccepts ? success : 400
+            _ = api.isOnElseReport(.cronLibrarySyntax, when: .status(status), at: place, message)
         } else if isSent || sent.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
             // For an inactive job it only matters whether the spec is accepted.
             if isActive || spec == nil || secondsFirst == nil { try compare(text, spec, secondsFirst, at: place) }
@@ -106,17 +106,19 @@ struct JobRules {
         if documented != (try? api.quirks.storedCronSpec(text)) { api.markTriggered(.cronSecondsFirst) }
     }
 
-    private func compare(_ text: String, _ spec: CronSpec?, _ there: CronSpec?, at place: String) throws {
-        if there == spec { return }
-        guard let there else { return try api.refuse(.cronSecondsFirst, .jobSpecInvalid(text), at: place) }
+    private func compare(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) throws {
+        if onRealServer == spec { return }
+        guard let onRealServer else { return try api.refuse(.cronSecondsFirst, .jobSpecInvalid(text), at: place) }
         let fields = zip(CronField.allCases, text.split(separator: " ")).map { "\($0.rawValue) \($1)" }
         let reading = "spec `\(text)`: the real server reads seconds first (\(fields.joined(separator: ", ")))"
-        guard let often = there.runsADay, let spec, let oftenHere = spec.runsADay else {
+        guard let often = onRealServer.runsADay, let spec, let oftenHere = spec.runsADay else {
             _ = api.isOnElseReport(.cronSecondsFirst, when: .status(202), at: place, "\(reading) and accepts it")
             return
         }
         var times: String {
-            guard spec.matchesEveryDay, there.matchesEveryDay else { return days(of: text, there: there) }
+            guard spec.matchesEveryDay, onRealServer.matchesEveryDay else {
+                return days(of: text, onRealServer: onRealServer)
+            }
             return often == oftenHere ? "at other times" : "\(often) times a day, not \(oftenHere)"
         }
         let same = fields.count == 5 ? "; `0 \(text)` is the same in both" : ""
@@ -124,11 +126,11 @@ struct JobRules {
     }
 
     /// Describes both readings of a spec that skips days, for which a count of runs a day would mislead.
-    private func days(of text: String, there: CronSpec) -> String {
-        let words = SpecWords.words(text, secondsFirst: true)
-        let next = there.next(after: api.engine.clock.now, in: .utc).map { "next on \($0.rfc3339().prefix(10))" }
-        return (words == text ? "on other days" : words) + ", \(next ?? "which is never"); here it runs "
-            + SpecWords.words(text, secondsFirst: false)
+    private func days(of text: String, onRealServer: CronSpec) -> String {
+        let message = SpecWords.describe(text, secondsFirst: true)
+        let next = onRealServer.next(after: api.engine.clock.now, in: .utc).map { "next on \($0.rfc3339().prefix(10))" }
+        return (message == text ? "on other days" : message) + ", \(next ?? "which is never"); here it runs "
+            + SpecWords.describe(text, secondsFirst: false)
     }
 
     // MARK: Data and dates
@@ -158,16 +160,18 @@ struct JobRules {
         }
         guard text.hasSuffix("Z"), zone.offsetSeconds(at: instant) != 0 else { return instant }
         let local = Zone.utc.civil(at: instant)
-        let there: Instant
+        let onRealServer: Instant
         switch zone.resolve(local) {
-        case .unique(let only): there = only
-        case .overlap(let first, _): there = first
-        case .gap(let change): there = change
+        case .unique(let only): onRealServer = only
+        case .overlap(let first, _): onRealServer = first
+        case .gap(let change): onRealServer = change
         }
         // In an update, shifting a date that has already passed would affect no run.
         let matters = sent.isNew || instant > api.engine.clock.now
-        let words = "the real server reads \(text) as local time: \(there)"
-        func read() -> Instant { matters && api.isOnElseReport(.zuluDatesAreLocal, at: place, words) ? there : instant }
+        let message = "the real server reads \(text) as local time: \(onRealServer)"
+        func read() -> Instant {
+            matters && api.isOnElseReport(.zuluDatesAreLocal, at: place, message) ? onRealServer : instant
+        }
         if isSent { return read() }
         let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
         return api.differences.advising(advice, read)

@@ -228,12 +228,14 @@ enum Jobs {
         return job
     }
 
-    /// Finds a job, including a deleted one if the quirk is on. `there` describes what the real server does with that.
+    /// Finds a job, including a deleted one if the quirk is on. `realBehaviour` describes what the real server does with that.
     private static func find(
-        _ id: Int64, _ request: Request, deleted quirk: Quirk, _ condition: Differences.Condition, _ there: String
+        _ id: Int64, _ request: Request, deleted quirk: Quirk, _ condition: Differences.Condition,
+        _ realBehaviour: String
     ) throws -> StoredJob {
         let found = try StoredJob.find(id, account: request.accountID, in: request.db, evenDeleted: true)
-        guard let found, found.dateDeleted == nil || request.api.isOnElseReport(quirk, when: condition, there) else {
+        guard let found, found.dateDeleted == nil || request.api.isOnElseReport(quirk, when: condition, realBehaviour)
+        else {
             throw Problem.jobUnknown
         }
         return found

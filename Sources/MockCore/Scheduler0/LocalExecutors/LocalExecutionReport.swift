@@ -36,8 +36,8 @@ struct LocalExecutionReport {
         guard let text, !text.isEmpty, !text.hasPrefix("0001-01-01") else { return nil }
         let instant = try? Fields.date(GoTime.normalized(text, api.options), field: "time", in: .utc)
         if (try? GoTime.validate(text)) != nil { return instant }
-        let words = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
-        return api.isOnElseReport(.reportTimesNeedOffset, at: pointer, words) ? nil : instant
+        let message = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
+        return api.isOnElseReport(.reportTimesNeedOffset, at: pointer, message) ? nil : instant
     }
 
     var isComplete: Bool { jobID != 0 && !uniqueID.isEmpty }

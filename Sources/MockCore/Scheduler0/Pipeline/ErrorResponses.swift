@@ -57,10 +57,12 @@ extension Problem {
         Problem(400, "strconv.\(function): parsing \(quoted(text)): invalid syntax")
     }
     static func projectIDNotAnInteger(_ text: String) -> Problem {
-        notAnInteger(text, function: "Atoi").shown(as: [:])
+        notAnInteger(text, function: "Atoi").withRealServerBody([:])
     }
     static func accountIDNotAnInteger(_ text: String) -> Problem {
-        notAnInteger(text, function: "ParseUint").shown(as: ["Func": "ParseUint", "Num": .string(text), "Err": [:]])
+        notAnInteger(text, function: "ParseUint").withRealServerBody([
+            "Func": "ParseUint", "Num": .string(text), "Err": [:],
+        ])
     }
     static func queryMissing(_ name: String) -> Problem { Problem(400, "\(name) is not provided") }
     static func queryInvalid(_ what: String) -> Problem { Problem(400, "invalid \(what)") }
@@ -76,7 +78,7 @@ extension Problem {
     static func orderColumnMissing(_ column: String, plural: String) -> Problem {
         Problem(plural == "credentials" ? 404 : 500, "no such column: \(column)")
     }
-    static func executorListFailed(_ words: String) -> Problem { Problem(500, words) }
+    static func executorListFailed(_ message: String) -> Problem { Problem(500, message) }
 
     // Credentials (4.2)
     static let credentialUnknown = Problem(404, "message: credential not found, code: 404")
@@ -92,7 +94,7 @@ extension Problem {
     static let systemCredential = Problem(400, "message: system credentials cannot be archived, code: 400")
 
     // Projects (4.3)
-    static func projectBodyInvalid(_ words: String) -> Problem { Problem(400, words) }
+    static func projectBodyInvalid(_ message: String) -> Problem { Problem(400, message) }
     static let projectUnknown = Problem(404, "message: project does not exist, code: 404")
     static let projectUpdateUnknown = Problem(404, "project does not exist")
     static func projectFieldRequired(_ field: String) -> Problem { Problem(400, "\(field) field is required").withType }
@@ -166,13 +168,13 @@ extension Problem {
     // Accounts (9)
     static let accountUnknown = Problem(404, "account doesn't exist").withType
     static let accountNameRequired = Problem(400, "account name is required").withType
-    static let accountBodyRequired = Problem(400, "request body required").shown(as: [:])
+    static let accountBodyRequired = Problem(400, "request body required").withRealServerBody([:])
     static func accountSyntax(_ error: JSONError) -> Problem {
-        Problem(400, error.message).shown(as: ["Offset": .int(Int64(error.offset))])
+        Problem(400, error.message).withRealServerBody(["Offset": .int(Int64(error.offset))])
     }
     static func accountWrongType(found: String, goType: String, field: String) -> Problem {
-        Problem(400, wrongType(found: found, goType: goType, field: field).words)
-            .shown(as: ["Value": .string(found), "Type": [:], "Offset": 0, "Struct": "", "Field": ""])
+        Problem(400, wrongType(found: found, goType: goType, field: field).message)
+            .withRealServerBody(["Value": .string(found), "Type": [:], "Offset": 0, "Struct": "", "Field": ""])
     }
     static func accountNulCharacter(field: String) -> Problem {
         Problem(400, "\(field) may not contain the character U+0000")

@@ -68,9 +68,9 @@ extension Scheduler0 {
                 }
             }
         } catch let problem as Problem {
-            if let there = problem.there {
-                let words = "the real server returns \(there.status): \(there.words)"
-                _ = isOnElseReport(there.quirk, when: .status(there.status), words)
+            if let realServerError = problem.realServerError {
+                let message = "the real server returns \(realServerError.status): \(realServerError.message)"
+                _ = isOnElseReport(realServerError.quirk, when: .status(realServerError.status), message)
             }
             var response = self.response(to: problem)
             response.notes.hint = problem.advice.flatMap { hint($0, sent.call) }

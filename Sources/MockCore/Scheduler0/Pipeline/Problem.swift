@@ -4,15 +4,15 @@ import WireJSON
 /// `ErrorResponses.swift` lists them.
 struct Problem: Error, Equatable {
     let status: Int
-    let words: String
+    let message: String
     /// Selects a hint for the logs, which is not sent to the client.
     let advice: ErrorHint?
     /// An object that replaces the message in `data`.
     var object: JSON?
     /// An object that replaces the message only under the quirk `error-objects`. Read in source: server-behaviour 0.2.
-    private(set) var objectThere: JSON?
+    private(set) var realServerBody: JSON?
     /// The real server's status and message, if they differ from the documented ones.
-    private(set) var there: RealServerError?
+    private(set) var realServerError: RealServerError?
     /// The methods for the `Allow` header of a 405.
     var allowed: [String]?
     /// A second error message, which the real server appends because its handler continues.
@@ -22,31 +22,31 @@ struct Problem: Error, Equatable {
     struct RealServerError: Equatable {
         let quirk: Quirk
         let status: Int
-        let words: String
+        let message: String
     }
 
-    init(_ status: Int, _ words: String, advice: ErrorHint? = nil) {
+    init(_ status: Int, _ message: String, advice: ErrorHint? = nil) {
         self.status = status
-        self.words = words
+        self.message = message
         self.advice = advice
     }
 
     /// Adds the status, and optionally the message, that the real server returns instead.
-    func answered(_ status: Int, _ words: String? = nil, under quirk: Quirk) -> Problem {
+    func answered(_ status: Int, _ message: String? = nil, under quirk: Quirk) -> Problem {
         var problem = self
-        problem.there = RealServerError(quirk: quirk, status: status, words: words ?? self.words)
+        problem.realServerError = RealServerError(quirk: quirk, status: status, message: message ?? self.message)
         return problem
     }
 
     /// Adds the object that the real server returns when it serialises the Go error instead of its message.
-    func shown(as object: JSON) -> Problem {
+    func withRealServerBody(_ object: JSON) -> Problem {
         var problem = self
-        problem.objectThere = object
+        problem.realServerBody = object
         return problem
     }
 
     /// Adds the real server's own error object, which has the fields `Message` and `Type`.
-    var withType: Problem { shown(as: ["Message": .string(words), "Type": .int(Int64(status))]) }
+    var withType: Problem { withRealServerBody(["Message": .string(message), "Type": .int(Int64(status))]) }
 }
 
 extension Problem {
@@ -58,9 +58,11 @@ extension Problem {
             let allow = (name: "Allow", value: methods.joined(separator: ", "))
             return HTTPResponse(status: status, headers: quirks.contains(.noAllowHeader) ? [] : [allow], body: .empty)
         }
-        if let there, quirks.contains(there.quirk) { return .failure(.string(there.words), status: there.status) }
-        let shown = object ?? (quirks.contains(.errorObjects) ? objectThere : nil) ?? .string(words)
-        let response = HTTPResponse.failure(shown, status: status)
+        if let realServerError, quirks.contains(realServerError.quirk) {
+            return .failure(.string(realServerError.message), status: realServerError.status)
+        }
+        let data = object ?? (quirks.contains(.errorObjects) ? realServerBody : nil) ?? .string(message)
+        let response = HTTPResponse.failure(data, status: status)
         guard let second, quirks.contains(.doubleBody) else { return response }
         return response.followed(by: .failure(.string(second), status: status))
     }

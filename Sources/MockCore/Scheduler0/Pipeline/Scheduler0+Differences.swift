@@ -1,12 +1,12 @@
 extension Scheduler0 {
-    /// Returns whether the quirk is on, and otherwise notes a difference. `there` describes what the real server would
+    /// Returns whether the quirk is on, and otherwise notes a difference. `realBehaviour` describes what the real server would
     /// do. Call it only where the quirk would change the outcome. For a difference in format alone, use `markTriggered`
     /// or `quirks`.
     func isOnElseReport(
         _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
-        _ there: @autoclosure () -> String
+        _ realBehaviour: @autoclosure () -> String
     ) -> Bool {
-        differences.isOnElseReport(quirk, of: quirks, when: condition, at: pointer, there)
+        differences.isOnElseReport(quirk, of: quirks, when: condition, at: pointer, realBehaviour)
     }
 
     /// Returns whether the quirk is on, and if so records that it was triggered. Call it only where the quirk changes
@@ -17,7 +17,7 @@ extension Scheduler0 {
     /// Builds the error response, and records the quirks that change its format as triggered.
     func response(to problem: Problem) -> HTTPResponse {
         if problem.allowed != nil { markTriggered(.noAllowHeader) }
-        if problem.objectThere != nil { markTriggered(.errorObjects) }
+        if problem.realServerBody != nil { markTriggered(.errorObjects) }
         if problem.second != nil { markTriggered(.doubleBody) }
         return problem.response(under: quirks)
     }
@@ -32,8 +32,8 @@ extension Scheduler0 {
 
     /// Under the quirk, throws the real server's error. Otherwise it notes a difference and returns.
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
-        let status = problem.there?.status ?? problem.status
-        let words = "the real server returns \(status): \(problem.words)"
-        if isOnElseReport(quirk, when: .status(status), at: pointer, words) { throw problem }
+        let status = problem.realServerError?.status ?? problem.status
+        let message = "the real server returns \(status): \(problem.message)"
+        if isOnElseReport(quirk, when: .status(status), at: pointer, message) { throw problem }
     }
 }

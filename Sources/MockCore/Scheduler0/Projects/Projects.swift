@@ -87,8 +87,8 @@ enum Projects {
             for name in names where fields.value(name)?.stringValue == nil { _ = try fields.string(name) }
             return fields
         } catch let problem as Problem where problem != .noAnswer {
-            let words = problem == .bodyRequired(second: nil) ? "unexpected end of JSON input" : problem.words
-            try request.api.refuse(.projectSyntaxIsBadRequest, .projectBodyInvalid(words))
+            let message = problem == .bodyRequired(second: nil) ? "unexpected end of JSON input" : problem.message
+            try request.api.refuse(.projectSyntaxIsBadRequest, .projectBodyInvalid(message))
             throw problem
         }
     }

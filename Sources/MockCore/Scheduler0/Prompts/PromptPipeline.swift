@@ -45,8 +45,8 @@ struct PromptPipeline {
         let costs = !request.has(.promptsCostNoToken)
         if request.fault(.credits) != nil { throw Problem.creditsExhausted }
         if try tokens() <= 0 {
-            let words = "a prompt costs no token on the real server"
-            _ = isBroke || request.api.isOnElseReport(.promptsCostNoToken, when: .status(200), words)
+            let message = "a prompt costs no token on the real server"
+            _ = isBroke || request.api.isOnElseReport(.promptsCostNoToken, when: .status(200), message)
             if costs { throw Problem.creditsExhausted }
         }
         if let problem { throw problem }
@@ -84,12 +84,12 @@ struct PromptPipeline {
             return nil
         }
         let errors = failed.map { "\($0.provider): \($0.model) did not respond" }.joined(separator: "; ")
-        let words = "all prompt executors failed: \(errors)"
+        let message = "all prompt executors failed: \(errors)"
         try PromptLog.add(
             PromptLog.Entry(
                 kind: .prompt, prompt: body.prompt, provider: provider, model: model, output: "", status: "failed",
-                error: words), request)
-        return .failure(.string(words), status: 500)
+                error: message), request)
+        return .failure(.string(message), status: 500)
     }
 
     private var provider: String { models.first?.provider ?? "" }
@@ -101,21 +101,23 @@ struct PromptPipeline {
     private func sizeProblem(of body: PromptBody) -> Problem? {
         let api = request.api
         if body.prompt.trimmed.isEmpty {
-            let words = "the real server returns 500 for a blank prompt"
-            return api.isOnElseReport(.blankPromptsPass, when: .status(500), at: "/prompt", words)
+            let message = "the real server returns 500 for a blank prompt"
+            return api.isOnElseReport(.blankPromptsPass, when: .status(500), at: "/prompt", message)
                 ? .promptBlank : .promptRequired
         }
-        let (here, there) = (body.sizeProblem(inBytes: false), body.sizeProblem(inBytes: true))
-        if here == there { return here }
-        let words = there.map { "the real server counts bytes: \($0.words)" } ?? "the real server accepts this size"
-        return api.isOnElseReport(.promptLimitsInBytes, when: .status(there == nil ? 200 : 500), words) ? there : here
+        let (inMock, onRealServer) = (body.sizeProblem(inBytes: false), body.sizeProblem(inBytes: true))
+        if inMock == onRealServer { return inMock }
+        let message =
+            onRealServer.map { "the real server counts bytes: \($0.message)" } ?? "the real server accepts this size"
+        return api.isOnElseReport(.promptLimitsInBytes, when: .status(onRealServer == nil ? 200 : 500), message)
+            ? onRealServer : inMock
     }
 
     /// Whether the quota and the balance are checked before this size error is returned.
     private func comesLast(_ problem: Problem) -> Bool {
         if quota.remaining == 0 {
-            let words = "the real server checks the quota first and returns 429"
-            _ = request.api.isOnElseReport(.promptSizesLast, when: .status(429), words)
+            let message = "the real server checks the quota first and returns 429"
+            _ = request.api.isOnElseReport(.promptSizesLast, when: .status(429), message)
         }
         return request.has(.promptSizesLast)
     }

@@ -22,8 +22,8 @@ enum PromptScheduling {
                 members.append("model", pipeline.providerAndModel.1)
                 return .success(.object(members), status: 201)
             } catch let problem as Problem {
-                let words = "the real server counts the failed prompt and keeps any project created for it"
-                guard request.api.isOnElseReport(.failedSchedulesCount, when: .always, words) else { throw problem }
+                let message = "the real server counts the failed prompt and keeps any project created for it"
+                guard request.api.isOnElseReport(.failedSchedulesCount, when: .always, message) else { throw problem }
                 return problem.response(under: request.api.quirks)
             }
         }

@@ -90,7 +90,7 @@ struct TaskQueue {
                 try api.countWrite(db)
             }
         } catch let problem as Problem {
-            try fail(task, problem.words)
+            try fail(task, problem.message)
         } catch let error as DatabaseError {
             try fail(task, error.message)
         }
@@ -109,10 +109,10 @@ struct TaskQueue {
 
     private func check(_ body: JobBody, _ rules: JobRules, account: Int64) throws -> JobValues {
         let values = try rules.check(body, changes: JobBody())
-        let isThere = try db.count(
+        let projectCount = try db.count(
             "SELECT COUNT(*) FROM projects WHERE id = ? AND account_id = ? AND date_deleted IS NULL",
             [values.projectID, account])
-        guard isThere == 1 else { throw Problem.jobProjectsUnknown([values.projectID]) }
+        guard projectCount == 1 else { throw Problem.jobProjectsUnknown([values.projectID]) }
         return values
     }
 
@@ -125,8 +125,8 @@ struct TaskQueue {
             })
     }
 
-    func fail(_ task: StoredTask, _ words: String) throws {
-        let message = task.service == AsyncTasks.createJob ? "failed to batch insert job repository: \(words)" : words
+    func fail(_ task: StoredTask, _ reason: String) throws {
+        let message = task.service == AsyncTasks.createJob ? "failed to batch insert job repository: \(reason)" : reason
         let output: JSON = ["Message": .string(message), "Type": 500]
         try end(task, .failed, output: output.text)
     }

@@ -54,6 +54,6 @@ extension Remote {
         }
 
         /// Secrets are masked before line breaks are escaped, because a line break may be what marks a secret.
-        var masked: String { PlainText.oneLine(SecretMask.shown(text: raw)) }
+        var masked: String { PlainText.oneLine(SecretMask.masked(text: raw)) }
     }
 }

@@ -5,7 +5,7 @@ import WireJSON
 /// The `JobSource` for Scheduler0's jobs. It applies the quota and retry rules, and writes the execution log.
 final class JobRuns: JobSource {
     static let number: Int64 = 0
-    static let mostRunsASecond: Int64 = 1
+    static let maximumRunsPerSecond: Int64 = 1
 
     /// The fields of a job and its executor that are needed to run the job.
     struct Job {
@@ -160,8 +160,8 @@ final class JobRuns: JobSource {
         // Only an executor that holds a lease is assumed to be alive and to run the job.
         let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
         if !isHeld { api.workerNotices.noteMissedRun(of: executor, during: api.engine.advance) }
-        let words = "the real server logs no failure for a run that no local executor pulled"
-        if isHeld || api.isOnElseReport(.noLeases, words) { return .handedOver }
+        let message = "the real server logs no failure for a run that no local executor pulled"
+        if isHeld || api.isOnElseReport(.noLeases, message) { return .handedOver }
         return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
     }
 

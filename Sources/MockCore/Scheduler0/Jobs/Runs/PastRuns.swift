@@ -14,7 +14,7 @@ struct PastRuns {
     private var count = 0
     private var lastID: Int64 = 0
     /// The limit on runs in memory, which take 16 bytes each.
-    private static let most = 2_000_000
+    private static let maximumCount = 2_000_000
 
     mutating func readNews(_ db: Database, _ options: WorldOptions) throws {
         if try db.count("SELECT MAX(id) FROM executions") < lastID { self = PastRuns() }
@@ -40,7 +40,7 @@ struct PastRuns {
                 }
             if isNew { count += 1 }
         }
-        if count > Self.most { forgetOldest() }
+        if count > Self.maximumCount { forgetOldest() }
     }
 
     /// Whether a retry of this job has no pause before it: see `RealRetries`.

@@ -43,14 +43,14 @@ struct Planner {
         let queued = old.dueAt ?? old.runAt.flatMap { $0 > now ? $0 : nil }
         if let next, next != queued {
             if let queued {
-                let words = "on the real server the next run stays at \(queued); here it is at \(next)"
-                if api.isOnElseReport(.plannedRunStays, words) {
+                let message = "on the real server the next run stays at \(queued); here it is at \(next)"
+                if api.isOnElseReport(.plannedRunStays, message) {
                     if old.dueAt == nil { try schedules.change(job: id, next: queued, version: old.version) }
                     return
                 }
             } else {
-                let words = "the real server does not run the job again: it left the queue while it was inactive"
-                if api.isOnElseReport(.idleJobsStayIdle, words) { return }
+                let message = "the real server does not run the job again: it left the queue while it was inactive"
+                if api.isOnElseReport(.idleJobsStayIdle, message) { return }
             }
         }
         try plan(job: id)
@@ -76,11 +76,11 @@ struct Planner {
     /// Reports how the real server would schedule a new or changed job differently.
     private func reportDifferences(of job: StoredJob, next: Instant?) {
         guard job.status == .active else { return }
-        if let (quirk, there) = firstRunOnRealServer(of: job) {
+        if let (quirk, onRealServer) = firstRunOnRealServer(of: job) {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
-            var here: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
-            if there != documented {
-                _ = api.isOnElseReport(quirk, "the real server runs the job first at \(there), here \(here)")
+            var inMock: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
+            if onRealServer != documented {
+                _ = api.isOnElseReport(quirk, "the real server runs the job first at \(onRealServer), here \(inMock)")
             }
         }
         ScheduleWarnings(api: api).report(timetable(of: job), now: now)
@@ -100,7 +100,7 @@ struct Planner {
 
     /// Returns the time of the job's next run, as if the job were active.
     func possibleRun(of job: StoredJob) -> Instant? {
-        if let (quirk, there) = firstRunOnRealServer(of: job), api.quirks.contains(quirk) { return there }
+        if let (quirk, onRealServer) = firstRunOnRealServer(of: job), api.quirks.contains(quirk) { return onRealServer }
         return documentedRun(of: job)
     }
 
@@ -110,10 +110,12 @@ struct Planner {
 
     /// The real server's time for a recurring job's first run, and the quirk that selects that time.
     private func firstRunOnRealServer(of job: StoredJob) -> (Quirk, Instant)? {
-        guard job.lastRun == nil, let there = timetable(of: job).firstThere(from: now, created: job.dateCreated) else {
+        guard job.lastRun == nil,
+            let onRealServer = timetable(of: job).firstOnRealServer(from: now, created: job.dateCreated)
+        else {
             return nil
         }
-        return (job.startDate == nil ? .firstRunAtOnce : .firstRunAtStartDate, there)
+        return (job.startDate == nil ? .firstRunAtOnce : .firstRunAtStartDate, onRealServer)
     }
 
     func timetable(of job: StoredJob) -> Timetable {

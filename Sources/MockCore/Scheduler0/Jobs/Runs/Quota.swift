@@ -133,8 +133,8 @@ struct RealQuotaDeficit {
 
     func report(_ api: Scheduler0, account: Int64, left: Int64) {
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
-        let words = "account \(account) would have no executions left on the real server, and its jobs would not run"
-        _ = api.isOnElseReport(fewer.because, words)
+        let message = "account \(account) would have no executions left on the real server, and its jobs would not run"
+        _ = api.isOnElseReport(fewer.because, message)
     }
 }
 

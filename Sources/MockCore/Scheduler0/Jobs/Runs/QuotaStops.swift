@@ -28,7 +28,7 @@ struct QuotaStops {
         try planner.deactivateAll(ofAccount: account)
         guard !jobs.isEmpty else { return }
         api.shared.hints.append(
-            "the execution quota stopped \(Self.words((account, Int64(jobs.count), now))); start the server with "
+            "the execution quota stopped \(Self.describe((account, Int64(jobs.count), now))); start the server with "
                 + "--execution-quota unlimited, or run 'scheduler0-mock quota unlimited' to restart them now")
     }
 
@@ -55,7 +55,7 @@ struct QuotaStops {
         let stops = try stops()
         guard !stops.isEmpty else { return nil }
         let more = stops.count > 3 ? ", and jobs of \(stops.count - 3) more accounts" : ""
-        return "The execution quota stopped \(stops.prefix(3).map(Self.words).joined(separator: ", "))\(more)."
+        return "The execution quota stopped \(stops.prefix(3).map(Self.describe).joined(separator: ", "))\(more)."
     }
 
     /// Returns the body of `GET /__admin/quota`.
@@ -88,7 +88,7 @@ struct QuotaStops {
         ) { (account: $0[0] as Int64, jobs: $0[1] as Int64, at: $0[2] as Instant) }
     }
 
-    private static func words(_ stop: Stop) -> String {
+    private static func describe(_ stop: Stop) -> String {
         "\(stop.jobs) \(stop.jobs == 1 ? "job" : "jobs") of account \(stop.account) at \(stop.at.rfc3339())"
     }
 }

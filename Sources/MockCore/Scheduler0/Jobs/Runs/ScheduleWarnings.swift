@@ -24,8 +24,8 @@ struct ScheduleWarnings {
             }
         }
         if let run = spec.firstRepeatedRun(during: start...end, in: zone) {
-            let words = "the real server also runs `\(spec)` at \(local(run)), after the clocks go back in \(zone)"
-            _ = api.isOnElseReport(.repeatedHourRunsTwice, words)
+            let message = "the real server also runs `\(spec)` at \(local(run)), after the clocks go back in \(zone)"
+            _ = api.isOnElseReport(.repeatedHourRunsTwice, message)
         }
         if let change = spec.firstUnusualClockChange(during: start...end, in: zone) {
             warn(

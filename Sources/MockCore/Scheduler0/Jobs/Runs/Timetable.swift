@@ -28,7 +28,7 @@ struct Timetable {
 
     /// The real server first runs a recurring job at its start date, or at its creation if it has none.
     /// Read in source: server-behaviour 6.2.
-    func firstThere(from now: Instant, created: Instant) -> Instant? {
+    func firstOnRealServer(from now: Instant, created: Instant) -> Instant? {
         spec == nil ? nil : within(max(start ?? created, now))
     }
 
