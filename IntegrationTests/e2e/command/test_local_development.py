@@ -7,9 +7,9 @@ import subprocess
 import threading
 import time
 from datetime import datetime, timedelta, timezone
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from support.receivers import receiver
 import requests
 from scheduler0 import NewClient
 from scheduler0.types import PromptJobRequest
@@ -28,19 +28,13 @@ def blocks(language, page="local-development.md"):
 
 @pytest.fixture
 def app():
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-            server.calls.append((self.path, self.headers, body, datetime.now(timezone.utc)))
-            self.send_response(server.status)
-            self.end_headers()
-            self.wfile.write(b"thank you \x1b[2J")
+    def respond(request):
+        server.calls.append((request.path, request.headers, json.loads(request.body), datetime.now(timezone.utc)))
+        request.reply(server.status, b"thank you \x1b[2J")
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        server.calls, server.status, server.url = [], 200, f"http://127.0.0.1:{server.server_port}"
-        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+    with receiver(respond) as server:
+        server.calls, server.status = [], 200
         yield server
-        server.shutdown()
 
 
 def create(world, path, body):

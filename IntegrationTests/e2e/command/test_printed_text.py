@@ -2,10 +2,9 @@
 
 import json
 import re
-import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
+from support import receivers
 from support.calls import JOB, api, executor
 
 from scheduler0_mock import Server
@@ -25,17 +24,8 @@ def printed(cli, *arguments):
 
 @pytest.fixture
 def receiver():
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            self.rfile.read(int(self.headers["Content-Length"]))
-            self.send_response_only(500)
-            self.end_headers()
-            self.wfile.write(TEXT.encode())
-
-    with HTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
+    with receivers.receiver(lambda request: request.reply(500, TEXT.encode())) as server:
+        yield server.url
 
 
 def test_run_jobs_and_advance_escape_users_text(scheduler0_mock, receiver, cli):

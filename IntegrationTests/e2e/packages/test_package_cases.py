@@ -4,14 +4,13 @@ import json
 import re
 import shutil
 import sys
-import threading
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from http.client import HTTPConnection
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import parse_qsl, urlsplit
 from xml.etree import ElementTree
 
 import pytest
+from support.receivers import receiver
 from support.checkout import ROOT
 from support.client_packages import PACKAGES, go_results, run, succeed, tap_results, write_go_module
 from support.login import LOGIN
@@ -76,37 +75,23 @@ def send(method, url, body=None, token=None):
     return response.status, text
 
 
-@contextmanager
-def serving(handler):
-    handler.log_message = lambda *_: None
-    with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
-
-
 def case_runner(cases, token, seen):
     """Carries out the steps of a case while its test waits, and notes in `seen` what its world then has."""
 
-    class Handler(BaseHTTPRequestHandler):
-        def do_GET(self):
-            world = dict(parse_qsl(urlsplit(self.path).query))
-            case, seen[world["case"]] = cases[world["case"]], world
-            for step in [TABLE["steps"][name] for name in case.get("do", []) if name != "fail"]:
-                body = json.dumps(step["body"]) if "body" in step else ""
-                body = body.replace("$CASE_RUNNER", f"http://{self.headers['Host']}")
-                send(step["method"], world["url"] + step["path"], body, token)
-            for path in case.get("has", {}).keys() - {"apiKey"}:
-                world[path] = json.loads(send("GET", f"{world['url']}/__admin/{path}", token=token)[1])
-            self.send_response(500 if "fail" in case.get("do", []) else 200)
-            self.end_headers()
+    def respond(request):
+        if request.command == "POST":
+            return request.reply(404 if request.path == "/gone" else 200)
+        world = dict(parse_qsl(urlsplit(request.path).query))
+        case, seen[world["case"]] = cases[world["case"]], world
+        for step in [TABLE["steps"][name] for name in case.get("do", []) if name != "fail"]:
+            body = json.dumps(step["body"]) if "body" in step else ""
+            body = body.replace("$CASE_RUNNER", f"http://{request.headers['Host']}")
+            send(step["method"], world["url"] + step["path"], body, token)
+        for path in case.get("has", {}).keys() - {"apiKey"}:
+            world[path] = json.loads(send("GET", f"{world['url']}/__admin/{path}", token=token)[1])
+        return request.reply(500 if "fail" in case.get("do", []) else 200, headers={"Connection": "close"})
 
-        def do_POST(self):
-            self.rfile.read(int(self.headers["Content-Length"]))
-            self.send_response(404 if self.path == "/gone" else 200)
-            self.end_headers()
-
-    return serving(Handler)
+    return receiver(respond)
 
 
 def part_of(found, expected):
@@ -135,7 +120,7 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
     with ExitStack() as stack:
         if "server" in row:
             variables["SCHEDULER0_MOCK_URL"] = stack.enter_context(Server(**row["server"])).url + "/"
-        variables["CASE_RUNNER"] = stack.enter_context(case_runner(cases, token, seen))
+        variables["CASE_RUNNER"] = stack.enter_context(case_runner(cases, token, seen)).url
         code, output = run(folder, *command, **variables)
         for world in seen.values() if "server" in row else ():
             world["kept"] = send("GET", f"{world['url']}/__admin/clock", token=token)[0] == 200
@@ -160,14 +145,9 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
 
 
 def test_an_older_program_is_told_the_version_that_is_needed(driver):
-    class OlderServer(BaseHTTPRequestHandler):
-        def do_GET(self):
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(b'{"status": "ok", "version": "0.1.0", "uptimeSeconds": 0}')
-
+    health = b'{"status": "ok", "version": "0.1.0", "uptimeSeconds": 0}'
     folder, command, _ = driver
-    with serving(OlderServer) as url:
-        code, output = run(folder, *command, SCHEDULER0_MOCK_URL=url, CASES='{"any": {}}')
+    with receiver(lambda request: request.reply(body=health)) as older:
+        code, output = run(folder, *command, SCHEDULER0_MOCK_URL=older.url, CASES='{"any": {}}')
     assert code != 0
-    assert f"needs scheduler0-mock 0.3.0 or later, but {url} has version 0.1.0" in output
+    assert f"needs scheduler0-mock 0.3.0 or later, but {older.url} has version 0.1.0" in output

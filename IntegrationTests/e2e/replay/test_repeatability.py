@@ -5,9 +5,9 @@ import random
 import re
 import threading
 import time
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from support import receivers
 from support.calls import JOB, api, executor, fill
 
 from scheduler0_mock import Server
@@ -28,24 +28,16 @@ FAULTS = [
 def receiver():
     """`/STATUS` responds with that status after a delay that differs from run to run; `/held` when it is released."""
 
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            self.rfile.read(int(self.headers["Content-Length"]))
-            if self.path == "/held":
-                server.release.wait(30)
-            time.sleep(random.random() / 100)
-            self.send_response_only(int(self.path[1:].replace("held", "200")))
-            self.end_headers()
+    def respond(request):
+        if request.path == "/held":
+            server.release.wait(30)
+        time.sleep(random.random() / 100)
+        request.reply(int(request.path[1:].replace("held", "200")))
 
-    class Receiver(ThreadingHTTPServer):
-        request_queue_size = 128
-
-    with Receiver(("127.0.0.1", 0), Handler) as server:
-        server.url, server.release = f"http://127.0.0.1:{server.server_port}", threading.Event()
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+    with receivers.receiver(respond) as server:
+        server.release = threading.Event()
         yield server
         server.release.set()
-        server.shutdown()
 
 
 def play(world, seed, receiver, extra_steps=()):

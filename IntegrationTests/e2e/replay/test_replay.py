@@ -3,10 +3,9 @@
 import base64
 import json
 import subprocess
-import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from support import receivers
 from support.calls import JOB, api, executor
 from support.checkout import ROOT
 from support.login import LOGIN
@@ -39,20 +38,16 @@ def assert_replays(replay):
 def receiver(scheduler0_mock):
     """Calls the API from its handler, and fails every third webhook."""
 
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            server.calls.append(self.rfile.read(int(self.headers["Content-Length"])))
-            status = 500 if len(server.calls) % 3 == 0 else 204
-            api(scheduler0_mock, "GET", "/api/v1/jobs")
-            self.send_response(status)
-            self.end_headers()
+    def respond(request):
+        server.calls.append(request.body)
+        status = 500 if len(server.calls) % 3 == 0 else 204
+        api(scheduler0_mock, "GET", "/api/v1/jobs")
+        request.reply(status)
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+    with receivers.receiver(respond) as server:
         server.calls = []
-        server.executor = executor(scheduler0_mock, f"http://127.0.0.1:{server.server_port}/")
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        server.executor = executor(scheduler0_mock, f"{server.url}/")
         yield server
-        server.shutdown()
 
 
 def test_a_busy_world_replays_without_its_receiver(scheduler0_mock, receiver, assert_replays):

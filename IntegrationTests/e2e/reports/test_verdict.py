@@ -1,15 +1,14 @@
 """The same exchanges give the same findings and exit codes at every entry point."""
 
-import http.server
 import json
 import os
 import signal
 import subprocess
 import sys
-import threading
 from xml.etree import ElementTree
 
 import pytest
+from support.receivers import receiver
 import requests
 from support.login import LOGIN
 
@@ -151,11 +150,8 @@ def test_options_decide_the_exit_code(run, entry):
         assert (code, report["passed"]) == (expected, not expected), flags
 
 
-class WrongServer(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
-        self.send_response(418)
-        self.send_header("Content-Length", "0")
-        self.end_headers()
+def wrong_server():
+    return receiver(lambda request: request.reply(418))
 
 
 @pytest.mark.parametrize("entry", ["proxy", "proxy that keeps one finding", "har"])
@@ -173,12 +169,10 @@ def test_a_cause_at_two_operations_fails_both(cli, program, tmp_path, entry):
         (tmp_path / "traffic.har").write_text(json.dumps({"log": {"version": "1.2", "entries": entries}}))
         code = cli("contract", "--har", "traffic.har", *flags).returncode
     else:
-        with http.server.HTTPServer(("127.0.0.1", 0), WrongServer) as server:
-            threading.Thread(target=server.serve_forever, daemon=True).start()
+        with wrong_server() as server:
             flags += [] if entry == "proxy" else ["--keep=1"]
             rows = [("GET", path, None) for path in paths]
-            code = through_proxy(program, tmp_path, f"http://127.0.0.1:{server.server_port}", rows, flags)
-            server.shutdown()
+            code = through_proxy(program, tmp_path, server.url, rows, flags)
     cases = ElementTree.parse(tmp_path / "report.xml").findall(".//testcase")
     assert code == 1 and all(case.find("failure") is not None for case in cases)
     assert {"getProject", "getJob"} <= {case.get("name").partition(":")[0] for case in cases}
@@ -258,8 +252,8 @@ def test_exec_returns_the_exit_code_with_sigchld_ignored(cli):
     ({"no_proxy": "*", "NO_PROXY": "b"}, "* b,127.0.0.1"),
 ])
 def test_exec_exempts_its_server_from_proxies(cli, given, expected):
-    with http.server.HTTPServer(("127.0.0.1", 0), WrongServer) as server:
-        proxy = f"http://127.0.0.1:{server.server_port}"
+    with wrong_server() as server:
+        proxy = server.url
         script = 'curl -sfm 20 -o out $SCHEDULER0_BASE_URL/api/v1/healthcheck && echo "$http_proxy $no_proxy $NO_PROXY"'
         done = cli("exec", "--", "sh", "-c", script, env={"PATH": os.environ["PATH"], "http_proxy": proxy, **given})
     assert done.stdout == f"{proxy} {expected}\n"

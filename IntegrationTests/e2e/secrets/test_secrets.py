@@ -4,11 +4,10 @@ import base64
 import json
 import random
 import re
-import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import quote
 
 import pytest
+from support import receivers
 from support.calls import JOB, api, executor
 from support.cluster_stand_in import KEY
 from support.login import LOGIN
@@ -67,22 +66,17 @@ def leaks(text):
 def receiver():
     """Quotes the request in its response, and adds secrets of its own."""
 
-    class Handler(BaseHTTPRequestHandler):
-        def do_POST(self):
-            self.rfile.read(int(self.headers["Content-Length"]))
-            body = json.dumps({"url": self.path, "headers": dict(self.headers), "accessToken": "wordLEAK0x"}).encode()
-            self.send_response_only(302 if self.path == "/moved" else 500)
-            self.send_header("X-Refused", self.headers.get("X-Webhook-Secret", ""))
-            self.send_header("Set-Cookie", "session=LEAK0")
-            self.send_header("Location", "ftp://ada:LEAK0@127.0.0.1/?token=LEAK0")
-            self.send_header("Content-Length", str(len(body)))
-            self.end_headers()
-            self.wfile.write(body)
+    def respond(request):
+        body = {"url": request.path, "headers": dict(request.headers), "accessToken": "wordLEAK0x"}
+        headers = {
+            "X-Refused": request.headers.get("X-Webhook-Secret", ""),
+            "Set-Cookie": "session=LEAK0",
+            "Location": "ftp://ada:LEAK0@127.0.0.1/?token=LEAK0",
+        }
+        request.reply(302 if request.path == "/moved" else 500, json.dumps(body).encode(), headers)
 
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
+    with receivers.receiver(respond) as server:
+        yield server.url
 
 
 def plant(world, planter, receiver, keys):

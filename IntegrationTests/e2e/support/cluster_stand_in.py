@@ -4,14 +4,13 @@ import http.client
 import json
 import re
 import subprocess
-import threading
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlsplit
 
 from scheduler0_mock import Server
 from scheduler0_mock.binary import find_program
+from support.receivers import receiver
 
 OPERATOR = ["--username", "username", "--password", "password"]
 KEY = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
@@ -69,35 +68,22 @@ def mock(api_level=None, **options):
 def gateway(respond):
     """Yields a server with `url` and the `requests` it received. `respond` maps a Request to a Response."""
 
-    class Handler(BaseHTTPRequestHandler):
-        protocol_version = "HTTP/1.1"
-        disable_nagle_algorithm = True
-
-        def do_GET(self):
-            headers = dict(self.headers)
-            request = Request(self.command, self.path, headers, self.rfile.read(int(headers.pop("Content-Length", 0))))
-            server.requests.append(request)
-            try:
-                response = respond(request)
-            except ConnectionError:
-                self.close_connection = True
-                return
-            self.send_response_only(response.status)
-            for name, value in {**response.headers, "Content-Length": len(response.body)}.items():
-                self.send_header(name, value)
-            self.end_headers()
-            if self.command != "HEAD":
-                self.wfile.write(response.body)
-
-        do_POST = do_PUT = do_PATCH = do_DELETE = do_HEAD = do_OPTIONS = do_GET
-
-    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        server.url, server.requests = f"http://127.0.0.1:{server.server_port}", []
-        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+    def relay(handler):
+        headers = dict(handler.headers)
+        headers.pop("Content-Length", None)
+        request = Request(handler.command, handler.path, headers, handler.body)
+        server.requests.append(request)
         try:
-            yield server
-        finally:
-            server.shutdown()
+            response = respond(request)
+        except ConnectionError:
+            handler.close_connection = True
+            return
+        body = b"" if handler.command == "HEAD" else response.body
+        handler.reply(response.status, body, {**response.headers, "Content-Length": len(response.body)})
+
+    with receiver(relay) as server:
+        server.requests = []
+        yield server
 
 
 def run(*arguments):

@@ -44,7 +44,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.server.seen.append((self.path, self.headers))
         self.server.respond(self)
 
-    do_GET = do_HEAD = do_PUT = do_DELETE = do_OPTIONS = do_CONNECT = do_POST
+    do_GET = do_HEAD = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = do_CONNECT = do_POST
 
     def reply(self, status=200, body=b"", headers=None):
         self.send_response_only(status)
@@ -54,8 +54,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.wfile.write(body)
 
 
+class Listener(http.server.ThreadingHTTPServer):
+    # The webhooks of one instant connect at once.
+    request_queue_size = 128
+
+
 @contextlib.contextmanager
-def receiver(respond=Handler.reply, tls=None, kind=http.server.ThreadingHTTPServer):
+def receiver(respond=Handler.reply, tls=None, kind=Listener):
     """Yields a server whose `seen` lists the target and the headers of each request."""
     with kind(("127.0.0.1", 0), Handler) as server:
         server.seen, server.respond = [], respond
