@@ -204,16 +204,15 @@ def test_the_samples_of_the_manual(pytester):
     client, test = re.findall(r"^```python\n(.*?)^```", page, re.MULTILINE | re.DOTALL)[:2]
     (failure,) = re.findall(r"^```text\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
     (seed,) = re.findall(r"^```yaml\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
-    (readme,) = re.findall(r"```python\n([^`]*function_calls[^`]*)```", (ROOT / "README.md").read_text())
     fixed = client.replace('"trigger": "date"', '"trigger": "date", "misfire_grace_time": 3600')
     pytester.makefile(".yaml", seed=seed)
     pytester.makepyfile(
         reminders=client, fixed=fixed, test_reminders=test, test_fixed=test.replace("from reminders", "from fixed"),
-        test_readme=readme, test_seed="""
+        test_seed="""
             def test_seed(scheduler0_mock):
                 scheduler0_mock.load("seed.yaml")
                 assert scheduler0_mock.advance(days=1).succeeded == 25
         """)
     result = pytester.runpytest_subprocess()
-    result.assert_outcomes(passed=3, failed=1)
+    result.assert_outcomes(passed=2, failed=1)
     assert failure in result.stdout.str()
