@@ -15,7 +15,8 @@ SEED = {"extends": "quickstart", "jobs": [{"spec": "0 0 9 * * *", "executorId": 
 
 @pytest.fixture
 def url():
-    with Server(seed=SEED, now="2026-01-01") as server:
+    with Server(now="2026-01-01") as server:
+        server.world("default").load(SEED)
         yield server.url
 
 
@@ -80,7 +81,7 @@ def test_a_newer_server_may_add_fields_and_states(cli, url):
 
 
 def test_a_failed_query_is_not_an_empty_list(tmp_path):
-    with Server(seed=SEED, now="2026-01-01", database=tmp_path / "world.db") as server:
+    with Server(now="2026-01-01", database=tmp_path / "world.db") as server:
         with closing(sqlite3.connect(tmp_path / "world.db")) as database:
             database.execute("ALTER TABLE executors RENAME TO lost")
         response = Request("GET", "/__admin/forwarding", {}).send(server.url)
