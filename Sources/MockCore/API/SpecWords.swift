@@ -4,7 +4,7 @@ import WireJSON
 /// Describes a schedule in English. A spec that cannot be described is returned unchanged.
 enum SpecWords {
     /// - Parameter secondsFirst: Whether a spec of five fields begins with the second, as one of six always does.
-    static func describe(_ spec: String, secondsFirst: Bool) -> String {
+    static func phrase(_ spec: String, secondsFirst: Bool) -> String {
         guard !spec.isEmpty else { return "once" }
         if let fields = descriptors[spec] { return describe(fields) ?? spec }
         let fields = spec.split(separator: " ").map(String.init)
@@ -35,7 +35,7 @@ enum SpecWords {
     ]
 
     /// Describes a stored Flask-APScheduler trigger, for example as `every 30 seconds` or `hour 9, minute 30`.
-    static func describe(trigger: JSON) -> String {
+    static func phrase(trigger: JSON) -> String {
         switch trigger["type"]?.stringValue {
         case "date": return "once"
         case "interval": return "every \(length(trigger["seconds"] ?? 0))"

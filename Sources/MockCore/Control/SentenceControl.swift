@@ -41,7 +41,7 @@ package enum SentenceControl {
         // Without a start date, the real server would also run the job at once. The date has the zone's offset, because
         // the real server reads a UTC date as local time.
         plan.start = next.first.map { $0.rfc3339(offsetSeconds: zone.offsetSeconds(at: $0)) }
-        let words = SpecWords.describe(spec, secondsFirst: secondsFirst)
+        let words = SpecWords.phrase(spec, secondsFirst: secondsFirst)
         return ControlResponse.json([
             "spans": [["from": 0, "to": end, "means": .string(words)]], "cronExpression": .string(spec),
             "timezone": .string(timezone),

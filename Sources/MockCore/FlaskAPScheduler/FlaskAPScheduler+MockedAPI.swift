@@ -49,7 +49,7 @@ extension FlaskAPScheduler: MockedAPI {
         let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.number)
         return JobSummary(
             id: .string(FlaskRuns.prefix + job.id), data: job.name, spec: job.function,
-            words: SpecWords.describe(trigger: trigger), timezone: trigger["timezone"]?.stringValue ?? "UTC",
+            words: SpecWords.phrase(trigger: trigger), timezone: trigger["timezone"]?.stringValue ?? "UTC",
             isActive: reason != "inactive", next: schedule?.dueAt, reason: reason, last: lastCall ?? schedule?.last,
             details: job.details, blockedBy: try obstacle(to: job, db))
     }

@@ -28,7 +28,7 @@ extension Scheduler0 {
         let isPlanned = schedule?.dueAt != nil && executor?.type != ExecutorType.local.rawValue
         return JobSummary(
             id: .int(job.id), data: job.data, spec: job.spec,
-            words: SpecWords.describe(job.spec, secondsFirst: quirks.contains(.cronSecondsFirst)),
+            words: SpecWords.phrase(job.spec, secondsFirst: quirks.contains(.cronSecondsFirst)),
             timezone: job.timezone, isActive: job.status == .active, next: schedule?.dueAt,
             reason: isPlanned ? nil : try JobOutlook(job: job, api: self, db: db).reason(),
             last: pastRuns.jobs[job.id]?.last ?? schedule?.last, startDate: job.startDate, endDate: job.endDate,

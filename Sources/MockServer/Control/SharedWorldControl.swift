@@ -18,7 +18,7 @@ enum SharedWorldControl {
         let failures = reports.flatMap { strictMode.failures(in: $0) }
         if !failures.isEmpty, !context.call.body.flag("expectsFailure") {
             context.worlds.statistics.liveReport.add(failures: failures)
-            reports[0].add(strictFailures: failures.map { StrictFailure($0.finding.json) })
+            reports[0].add(strictFailures: failures.map(\.finding.strictFailure))
         }
         return ControlResponse.json([
             "reports": .array(reports.map { JSONReport($0).partial }),

@@ -127,10 +127,10 @@ struct JobRules {
 
     /// Describes both readings of a spec that skips days, for which a count of runs a day would mislead.
     private func days(of text: String, onRealServer: CronSpec) -> String {
-        let message = SpecWords.describe(text, secondsFirst: true)
+        let message = SpecWords.phrase(text, secondsFirst: true)
         let next = onRealServer.next(after: api.engine.clock.now, in: .utc).map { "next on \($0.rfc3339().prefix(10))" }
         return (message == text ? "on other days" : message) + ", \(next ?? "which is never"); here it runs "
-            + SpecWords.describe(text, secondsFirst: false)
+            + SpecWords.phrase(text, secondsFirst: false)
     }
 
     // MARK: Data and dates
