@@ -174,8 +174,8 @@ public final class Differences {
 }
 
 extension Differences {
-    /// Returns whether the quirk is on. If it is off, this notes a difference. The closure `realBehaviour` describes what the
-    /// real server would do.
+    /// Returns whether the quirk is on. If it is off, this notes a difference. The closure `realBehaviour` describes
+    /// what the real server would do.
     func isOnElseReport(
         _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "",
         _ realBehaviour: () -> String

@@ -17,7 +17,8 @@ struct WorldFacts: Sendable {
     let unsentWebhookNotices: [String]
     let workerNotices: [String]
     let triggeredQuirks: [Quirk]
-    /// The active quirks about unset dates. They affect nearly every response, so `triggeredQuirks` does not track them.
+    /// The active quirks about unset dates. They affect nearly every response, so `triggeredQuirks` does not track
+    /// them.
     let dateQuirks: [Quirk]
 
     init(_ turn: WorldTurn, host: String?) {

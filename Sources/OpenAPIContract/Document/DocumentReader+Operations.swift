@@ -13,8 +13,8 @@ extension DocumentReader {
         return operations
     }
 
-    /// Resolves a path item, which may be a reference. Fields beside that reference are ignored, and are reported unless
-    /// they are a summary or a description.
+    /// Resolves a path item, which may be a reference. Fields beside that reference are ignored, and are reported
+    /// unless they are a summary or a description.
     private func pathItem(_ item: DocumentPart) -> DocumentPart? {
         checkFields(of: item, DocumentFields.pathItem)
         guard item["$ref"] != nil else { return item }

@@ -5,8 +5,8 @@ struct AdvanceResult {
     struct Row {
         let id: Remote.JobID
         let label: String
-        /// This is nil if the job no longer exists. A handler may delete jobs, and Flask-APScheduler removes a job after
-        /// its last run.
+        /// This is nil if the job no longer exists. A handler may delete jobs, and Flask-APScheduler removes a job
+        /// after its last run.
         let job: ListedJob?
         /// The runs that ended during the advance.
         let finished: Int64

@@ -228,7 +228,8 @@ enum Jobs {
         return job
     }
 
-    /// Finds a job, including a deleted one if the quirk is on. `realBehaviour` describes what the real server does with that.
+    /// Finds a job, including a deleted one if the quirk is on. `realBehaviour` describes what the real server does
+    /// with that.
     private static func find(
         _ id: Int64, _ request: Request, deleted quirk: Quirk, _ condition: Differences.Condition,
         _ realBehaviour: String

@@ -1,7 +1,7 @@
 extension Scheduler0 {
-    /// Returns whether the quirk is on, and otherwise notes a difference. `realBehaviour` describes what the real server would
-    /// do. Call it only where the quirk would change the outcome. For a difference in format alone, use `markTriggered`
-    /// or `quirks`.
+    /// Returns whether the quirk is on, and otherwise notes a difference. `realBehaviour` describes what the real
+    /// server would do. Call it only where the quirk would change the outcome. For a difference in format alone, use
+    /// `markTriggered` or `quirks`.
     func isOnElseReport(
         _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
         _ realBehaviour: @autoclosure () -> String
