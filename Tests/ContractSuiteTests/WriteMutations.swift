@@ -3,7 +3,7 @@ import WireJSON
 
 /// Writes that look right in their response, and faults that lie beside a quirk of the real server.
 enum WriteMutations {
-    static let all: [Mutation] = lostFields + resets + besideQuirks
+    static let all: [Mutation] = lostFields + resets + besideQuirks + edges
 
     private static let lostFields: [Mutation] =
         ["timezone", "timezoneOffset", "executorId", "data", "startDate", "endDate", "retryMax", "status"].map {
@@ -60,6 +60,35 @@ enum WriteMutations {
                 response.body = Array(#"{"data":"credential missing required scope: admin","success":false}"#.utf8)
             }),
     ]
+
+    private static let edges: [Mutation] = [
+        Mutation(
+            "the size of data is counted in characters", sees: "job-rules", of: ["createJobs"],
+            .sent { job in
+                if let data = job["data"]?.stringValue { job["data"] = .string(data.replacing("é", with: "e")) }
+            }),
+        Mutation("an offset is rounded down to a page", sees: "paging", url("limit=5&offset=3&", "limit=5&offset=0&")),
+        Mutation("the log's dates lose their offset", sees: "executions", url("%2B09", "%2B00")),
+        Mutation(
+            "removing a feature removes all", sees: "features", of: ["removeFeatureFromAccount"],
+            .also(204) { TransportRequest(method: "DELETE", url: $0.url + "s/all", headers: $0.headers) }),
+        Mutation(
+            "a repeated report is logged once", sees: "local-executors", of: ["listExecutions"],
+            .json(200) { json in
+                var seen: Set<[JSON?]> = []
+                json.edit("/data/executions") {
+                    .array(($0.arrayValue ?? []).filter { seen.insert([$0["uniqueId"], $0["state"]]).inserted })
+                }
+            }),
+    ]
+
+    private static func url(_ old: String, _ new: String) -> Mutation.Kind {
+        .request { request in
+            guard request.url.contains(old) else { return false }
+            request.url.replace(old, with: new)
+            return true
+        }
+    }
 
     /// The same request for the row whose ID is `distance` higher.
     private static func neighbour(of request: TransportRequest, _ distance: Int) -> TransportRequest {

@@ -32,7 +32,7 @@ def call(url, method, path, body=None, account=2):
 
 
 def users_data(url):
-    settings = call(url, "GET", "ai/settings")["bedrock_region"]
+    settings = call(url, "GET", "ai/settings").get("bedrock_region")
     return rows(url, 2), call(url, "GET", "accounts/2"), call(url, "GET", "accounts/2/execution-count"), settings
 
 

@@ -103,7 +103,7 @@ package enum FormerTitles {
         "features": [
             "an account without features": ["all features can be removed from an account"],
             "a feature is given, twice does no harm": ["a feature that is added twice is held once"],
-            "a feature is taken": ["a feature can be removed"],
+            "a feature is taken": ["a feature can be removed", "removing a feature *"],
             "all are given and taken": ["all features can be added and removed at once"],
         ],
         "freshness": [
@@ -120,6 +120,7 @@ package enum FormerTitles {
             "the execution log is one's own": ["the execution log has only the account's own rows"],
         ],
         "job-rules": [
+            "a job with data beyond 3 KB is refused": ["a job with * bytes of data *"],
             "a job * is fine": ["a job * is accepted"],
             "a job with a minute of 60 is refused": ["a job with a minute of 60 in *"],
             "a job with weekday 7 is refused": ["a job with weekday 7 in *"],
@@ -135,11 +136,12 @@ package enum FormerTitles {
         "local-executors": [
             "a registered executor is an executor": ["a registered executor can be read as one of type local"],
             "a job to report on": ["a job of a local executor can be created"],
-            "what is reported stands in the log": ["reported runs appear in the log and its totals"],
+            "what is reported stands in the log": ["reported runs appear *", "a row that is reported twice *"],
             "no rows are no rows": ["an empty report commits nothing"],
             "its active jobs are pulled, with a real start": ["a pull*"],
         ],
         "paging": [
+            "the pages of * make up the list": ["the pages of * have each row once", "a page of * can start *"],
             "* says which part it is": ["* returns its limit, offset and total"],
             "the client walks through all pages": ["the pages of projects have each project once"],
             "jobs of one project alone": ["jobs can be filtered by project"],

@@ -107,6 +107,15 @@ enum ExecutionScenario {
                 .init(limit: 1, startDate: "2999-01-01T00:00:00+01:00", jobID: job))
             try test.expectEqual(future.total, 0, "rows after 2999:")
         }
+        try await test.check("the dates that bound the log may have any offset", "listExecutions") {
+            let row = try test.require(
+                try await client.listExecutions(.init(limit: 1, jobID: job)).items.first, "a row")
+            let date = try test.require(row.dateCreated?.instant, "dateCreated")
+            let start = Timestamp(text: (date - .minutes(1)).rfc3339(offsetSeconds: 9 * 3600))
+            let end = Timestamp(text: (date + .minutes(1)).rfc3339(offsetSeconds: -5 * 3600))
+            let page = try await client.listExecutions(.init(limit: 100, startDate: start, endDate: end, jobID: job))
+            try test.expect(page.items.contains { $0.id == row.id }, "row \(row.id) between the dates", found: "none")
+        }
         try await test.check("pages make up the log", "listExecutions") {
             // Rows of one report can have the same dateCreated, and then no fixed order.
             let all = try await client.listExecutions(.init(limit: 100, jobID: job, orderBy: .nextExecutionDateTime))

@@ -45,6 +45,11 @@ enum FeatureScenario {
             try await admin.removeFeatureFromAccount(id, featureID: 5)
             try test.expectEqual(try await held(id, admin), [], "features")
         }
+        try await test.check("removing a feature keeps the others", "removeFeatureFromAccount") {
+            for feature: Int64 in [4, 5] { _ = try await admin.addFeatureToAccount(id, featureID: feature) }
+            try await admin.removeFeatureFromAccount(id, featureID: 5)
+            try test.expect(await held(id, admin).contains(4), "feature 4 to stay", found: "that it is gone")
+        }
         try await test.check("all features can be added and removed at once", "addAllFeaturesToAccount") {
             _ = try await admin.addAllFeaturesToAccount(id)
             try test.expectEqual(try await held(id, admin), Feature.allCases.map(\.rawValue), "features")

@@ -120,6 +120,8 @@ enum IsolationScenario {
                 ProjectCreate(name: mine.name, description: "the same name", createdBy: test.author))
         }
         try await test.check("the execution log has only the account's own rows", "listExecutions") {
+            let row: JSON = ["jobId": .int(job), "uniqueId": "mine", "state": 0]
+            _ = try await test.raw("POST", "/local-executors/\(fixture.executor)/executions", [row])
             let log = try await other.client.listExecutions(.init(limit: 100))
             try test.expect(
                 log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only",

@@ -145,6 +145,19 @@ enum LocalExecutorScenario {
             try test.expect(answer, status: 200)
             try test.expectEqual(answer.data["committed"]?.intValue, 1, "committed")
         }
+        try await test.check("a row that is reported twice is logged twice", "reportLocalExecutions") {
+            for _ in 1...2 {
+                _ = try await client.reportLocalExecutions(fixture.executor, [row(job, "twice", .scheduled)])
+            }
+            let count = try await test.poll {
+                try await client.listExecutions(.init(limit: 100, jobID: job)).items.count {
+                    $0.uniqueID == "suite-twice"
+                }
+            } until: {
+                $0 >= 2
+            }
+            try test.expectEqual(count, 2, "rows in the log:")
+        }
         try await test.check("an empty report commits nothing", "reportLocalExecutions") {
             try test.expectEqual(try await client.reportLocalExecutions(fixture.executor, []).committed, 0, "committed")
         }

@@ -102,7 +102,7 @@ enum PagingScenario {
     }
 
     private static func pages(_ list: List, _ test: TestContext) async throws(Stop) {
-        try await test.check("the pages of \(list.path) make up the list", list.operationID) {
+        try await test.check("the pages of \(list.path) have each row once", list.operationID) {
             let whole = try await ids(list, "limit=100&orderBy=id&orderByDirection=ASC", test)
             var pieces: [Int64] = []
             for offset in stride(from: 0, to: whole.ids.count, by: 5) {
@@ -113,6 +113,11 @@ enum PagingScenario {
             }
             try test.expectEqual(pieces, whole.ids, "all rows, each once, in order:")
             try test.expectEqual(Int64(whole.ids.count), min(whole.total, 100), "as many rows as the total says:")
+        }
+        try await test.check("a page of \(list.path) can start at any offset", list.operationID) {
+            let first = try await ids(list, "limit=8&offset=0&orderBy=id&orderByDirection=ASC", test).ids
+            let page = try await ids(list, "limit=5&offset=3&orderBy=id&orderByDirection=ASC", test).ids
+            try test.expectEqual(page, Array(first.dropFirst(3)), "the fourth to the eighth row:")
         }
         try await test.check("beyond the end of \(list.path) there is nothing", list.operationID) {
             let page = try await ids(list, "limit=5&offset=100000", test)
