@@ -1,4 +1,4 @@
-/// Tells the frames of tests from those of the application.
+/// Classifies stack frames as test code or application code.
 extension RaisedError.Frame {
     private static let testFolders: Set<Substring> = ["test", "tests", "__tests__", "__mocks__"]
 

@@ -58,7 +58,8 @@ struct Facts {
     struct Webhook {
         var wasAccepted = false
         var mayBeRetried = false
-        /// Whether the retry came during the same advance of the clock, and so before the test could check the result.
+        /// Whether the failed delivery and its retry were within one advance, so that the test could not look in
+        /// between.
         var wasRetriedAtOnce = false
         /// Whether the test failed before advancing the clock, at a point where the passing run had not yet received
         /// the webhook.

@@ -36,8 +36,8 @@ extension Rule {
         return .finding("the application kept repeating one request, although the response was final")
     }
 
-    /// This rule leaves out date variants, because a test may time out while it waits for a fixed date of its own. A
-    /// run on a neutral date judges those.
+    /// Date variants are excluded, because a test that waits for a fixed date may time out when its start changes. Such
+    /// a timeout is judged by whether the test also fails on a neutral date.
     static let timeLimit = Rule(
         "time-limit", .risk, for: Facts.Event.allCases.filter { $0 != .date },
         when: "The rerun reached its time limit twice."

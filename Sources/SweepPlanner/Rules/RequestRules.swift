@@ -1,4 +1,4 @@
-/// Rules that tell a bug from a failure that the application reported, by what it did after a fault at one request.
+/// Rules for a fault at one request. The application's next actions tell a bug from a correctly reported error.
 extension Rule {
     /// The events under which a request, or the task behind it, fails.
     static let requestErrors: [Facts.Event] = [.responseLost, .unavailable, .outage, .taskFails, .rareRequestFault]
@@ -250,6 +250,6 @@ extension Rule {
 }
 
 extension Facts {
-    /// An ordinary correct application need not survive a rare fault, so there a bug is only a risk.
+    /// Returns `.risk` for a rare fault, which an application need not survive, and otherwise `.finding`.
     fileprivate func bug(_ reason: String) -> Verdict { event == .rareRequestFault ? .risk(reason) : .finding(reason) }
 }

@@ -41,7 +41,8 @@ struct Rule: Sendable {
     let events: [Facts.Event]
     /// Whether the rule reads `Facts.control`, which costs a rerun.
     let needsControl: Bool
-    /// What the test package must have observed. Without that, neither this rule nor a later one can be trusted.
+    /// The observations that the rule needs from the test package. If the self-check of one has failed, neither this
+    /// rule nor a later one is applied.
     let reads: Set<FailedSelfCheck.Observation>
     private let decide: @Sendable (Facts) -> Verdict?
 

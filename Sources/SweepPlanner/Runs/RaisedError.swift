@@ -22,8 +22,8 @@ package struct RaisedError: Decodable, Sendable {
         let line: Int
         /// Whether the runner has loaded this file as one of its tests.
         var isCollected: Bool?
-        /// The package's own decision on whose code this is. A package that labels API calls by their stack sends it,
-        /// so that a function cannot count as test code for a call and as the application for an error.
+        /// Whether the test package counts this frame as test code or application code. A package that classifies API
+        /// calls by their stack sends this, so that a function counts the same for calls and for errors.
         var role: Role?
 
         var location: String { "\(file):\(line)" }

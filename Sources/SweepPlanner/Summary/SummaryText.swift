@@ -6,7 +6,7 @@ package struct SummaryStyle: Sendable {
     let isVerbose: Bool
     /// The width of the terminal; nil leaves long lines whole.
     let width: Int?
-    /// What the front end has assumed, or could not do.
+    /// The assumptions and warnings of the command or the test package.
     let notes: [String]
 
     package init(acceptOption: String, isVerbose: Bool = false, width: Int? = nil, notes: [String] = []) {
