@@ -2,6 +2,7 @@ import CivilTime
 import HTTPSyntax
 import MockCore
 import Scheduler0Client
+import Synchronization
 import WireJSON
 
 /// A mutation for each rule of the scenarios `runs` and `webhooks`.
@@ -53,11 +54,14 @@ enum RunMutations {
 
     private static let webhooks: [Mutation] = [
         webhook("no webhook arrives", "jobs send webhooks", .webhook { _ in [] }),
+        field("a webhook names project 999", "a webhook has its job's projectId", "/job/projectId", 999),
+        webhook(
+            "duplicates take the place of retries", "a failed webhook is retried retryMax times", tripledWithoutRetries),
         changed("every webhook is a POST", "a webhook has its executor's method") { $0.method = "POST" },
         changed("the secret is not sent", secret) { $0.headers.remove("X-Webhook-Secret") },
         changed("a webhook has no content type", "a webhook is declared as JSON") { $0.headers.remove("Content-Type") },
         field("a webhook names job 999", address, "/job/id", 999),
-        field("a webhook loses the data", "a webhook has its job's data, unchanged", "/jobs/*/job/data", ""),
+        field("a webhook loses the data", "a webhook has its job's data", "/jobs/*/job/data", ""),
         field(
             "a webhook's status is a number", "a webhook's body matches the OpenAPI document", "/lastExecutionStatus", 0
         ),
@@ -81,6 +85,14 @@ enum RunMutations {
             "a failure is logged as a success", "a webhook that gets a 500 is logged as a failure",
             of: ["listExecutions"], .json(200) { $0.edit("/data/executions/*/state") { $0 == 2 ? 1 : $0 } }),
     ]
+
+    private static var tripledWithoutRetries: Mutation.Kind {
+        let sent = Mutex<Set<[UInt8]>>([])
+        return .webhook { webhook in
+            sent.withLock { $0.insert(Array(webhook.path.utf8) + webhook.body).inserted }
+                ? [webhook, webhook, webhook] : []
+        }
+    }
 
     /// The server schedules another job than the one that was sent.
     private static func job(_ name: String, _ title: String, _ change: @escaping @Sendable (inout JSONObject) -> Void)

@@ -87,7 +87,7 @@ package struct TerminalReport: Sendable {
         if let source = finding.source { lines.append("   from: \(PlainText.oneLine(source))") }
         if let advice = text.advice { lines.append("   to do: \(advice)") }
         if finding.fault == nil { lines += text.faults.dropFirst().map { "   \($0)" } }
-        lines.append("   \(text.title)")
+        if text.title != finding.checkName { lines.append("   \(text.title)") }
         guard let curl = text.curl else { return lines }
         // Continuation lines are not indented, because the spaces could split one of the command's arguments.
         let isShort = curl.split(separator: "\n").count <= 5

@@ -10,12 +10,12 @@ struct Caller: Sendable {
     /// This is 0 if the user supplied the credential.
     let credentialID: Int64
 
-    /// Creates a caller with a new credential, which the clean-up deletes.
+    /// Creates a caller with a new credential, which the clean-up deletes. After a killed run it lasts for a day.
     static func made(
         by admin: Scheduler0, in account: Int64, _ scopes: [Scope], _ recorder: Recorder
     ) async throws -> Caller {
         let made = try await admin.createCredential(
-            CredentialCreate(createdBy: recorder.author, scopes: scopes), account: account)
+            CredentialCreate(createdBy: recorder.author, scopes: scopes, expiresInSeconds: 86_400), account: account)
         guard let secret = made.secret else {
             throw Mismatch(expected: "the secret of a new credential", found: "none")
         }

@@ -67,7 +67,7 @@ struct RunScenario: Sendable {
                     try requireWorkingBasis(of: kind)
                     throw log.mismatch(
                         "\(kind.awaitedRuns == 1 ? "a run" : "\(kind.awaitedRuns) runs") of \(rule.subject)",
-                        found: "\(log.runCount(of: job)) of job \(job.id) after waiting \(test.timeoutText)")
+                        found: "\(log.runCount(of: job)) for job \(job.id) after waiting \(test.timeoutText)")
                 }
             }
         }
@@ -107,7 +107,7 @@ struct RunScenario: Sendable {
     private func expectAtMost(_ limit: Int, _ title: String, _ expected: String, _ jobs: [Job]) async throws(Stop) {
         try await test.check(title, "listExecutions") {
             if let job = jobs.first(where: { log.runCount(of: $0) > limit }) {
-                throw log.mismatch(expected, found: "\(log.runCount(of: job)) of job \(job.id)")
+                throw log.mismatch(expected, found: "\(log.runCount(of: job)) for job \(job.id)")
             }
             try requireWitness()
         }

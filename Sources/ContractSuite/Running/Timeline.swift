@@ -42,7 +42,8 @@ struct Timeline: Sendable {
         Timeline, Jobs
     ) {
         try await requireMovingClock(test)
-        var lead = Duration.seconds(2)
+        // The set-up needs up to 80 requests, which `--rate` may spread out.
+        var lead = Duration.seconds(2) + test.recorder.interval * 80
         for _ in 1...attempts {
             let began = ContinuousClock.now
             let (project, now) = try await datedProject(test)

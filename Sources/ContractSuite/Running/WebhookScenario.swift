@@ -53,17 +53,22 @@ struct WebhookScenario: Sendable {
             cause: "no webhook arrives",
             "no webhook has arrived at \(url.origin)\(url.path) within \(test.timeoutText)",
             advice: hasRun
-                ? "the jobs have run, so give the address at which the server reaches this listener in --webhook-url"
+                ? "the log shows runs, so check that the server can reach this address; --webhook-url changes it"
                 : "the execution log shows no run either: check that jobs run, and that the server can reach this address"
         )
     }
 
     private func checkRetries() async throws(Stop) {
         let failing = Array(zip(jobs[.failing] ?? [], WebhookJobs.failing.retries))
+        let withoutRetries = [WebhookJobs.put, .updated, .aggregating].flatMap { jobs[$0] ?? [] }
         let isRetried: Void? = try await check("a failed webhook is retried retryMax times") {
 
             let deadline = timeline.deadline(after: WebhookJobs.lastRetrySecond)
-            func unfinished() -> (job: Job, retryMax: Int64)? { failing.first { webhooks(of: $0.0).count <= $0.1 } }
+            func unfinished() -> (job: Job, retryMax: Int64)? {
+                // A server that sends every webhook twice has not retried by doing so.
+                let copies = max(withoutRetries.map { webhooks(of: $0).count }.min() ?? 1, 1)
+                return failing.first { attemptCount($0) <= $1 && webhooks(of: $0).count / copies <= $1 }
+            }
             _ = try await test.poll(deadline: deadline) {
                 unfinished()
             } until: {
@@ -74,22 +79,23 @@ struct WebhookScenario: Sendable {
             if webhooks(of: job).isEmpty { throw test.skipped(because: "a job has not sent its first webhook") }
             throw Mismatch(
                 expected: "\(retryMax + 1) calls with retryMax \(retryMax)",
-                found: "\(webhooks(of: job).count) for job \(job.id)")
+                found: "\(attemptCount(job)) for job \(job.id)")
         }
         // Delivery is at least once. Jobs without retries show how often this server repeats a webhook anyway.
-        let copies = [WebhookJobs.put, .updated, .aggregating].flatMap { jobs[$0] ?? [] }.map(attemptCount).reduce(
-            1, max)
+        let copies = withoutRetries.map(attemptCount).reduce(1, max)
         func expect(_ alike: [Job], atMost calls: Int, _ expected: String) throws {
             if alike.allSatisfy({ attemptCount($0) > calls * copies }) {
-                throw Mismatch(expected: expected, found: "\(alike.map(attemptCount)) for the jobs \(alike.map(\.id))")
+                throw Mismatch(
+                    expected: expected,
+                    found: alike.map { "\(attemptCount($0)) for job \($0.id)" }.joined(separator: " and "))
             }
-            if isRetried == nil { throw test.skipped(because: "a retry that was due later has not come either") }
+            if isRetried == nil { throw test.skipped(because: "needs a server that retries failed webhooks") }
         }
         try await check("a failed webhook is not retried more often than retryMax") {
             for retryMax in [0, 1] {
                 try expect(
                     failing.filter { $0.1 == retryMax }.map(\.0), atMost: retryMax + 1,
-                    "calls with retryMax \(retryMax): \(retryMax + 1)")
+                    "\(retryMax == 0 ? "one call" : "two calls") with retryMax \(retryMax)")
             }
         }
         try await check("an accepted webhook is not retried") { try expect(jobs[.post] ?? [], atMost: 1, "one call") }
@@ -134,15 +140,21 @@ struct WebhookScenario: Sendable {
             guard let schema = test.document.schemas[name] else {
                 throw test.skipped(because: "the OpenAPI document has no schema \(name)")
             }
-            guard let violation = schema.validate(webhook.body).first else { return }
-            throw Mismatch(expected: "\(violation.expected) at \(name)\(violation.pointer)", found: violation.found)
+            let findings = schema.validate(webhook.body).map {
+                Finding(operationID: name, exchange: nil, violations: [$0])
+            }
+            test.recorder.state.withLock { $0.seen.findings += findings }
         }
-        try await checkEach("a webhook has its job's data, unchanged") { webhook in
-            for sent in webhook.jobs {
-                guard let job = jobs.values.joined().first(where: { $0.id == CreatedRows.id(of: sent) }) else {
-                    continue
+        let fields: [(name: String, value: (Job) -> JSON?)] = [
+            ("data", { $0.data.map(JSON.string) }), ("projectId", { .int($0.projectID) }),
+            ("executorId", { $0.executorID.map(JSON.int) }), ("accountId", { _ in .int(test.home.account) }),
+        ]
+        for field in fields {
+            try await checkEach("a webhook has its job's \(field.name)") { webhook in
+                for sent in webhook.jobs {
+                    let job = jobs.values.joined().first { $0.id == CreatedRows.id(of: sent) }
+                    if let job { try test.expectEqual(sent[field.name], field.value(job), field.name) }
                 }
-                try test.expectEqual(sent["data"]?.stringValue, job.data, "data")
             }
         }
         try await check("with payloadAggregation, jobs that are due together share a webhook") {
