@@ -88,6 +88,7 @@ def test_a_job_that_the_library_rejects_is_a_hazard(execute, tmp_path):
     assert execute(calls, FLASK, "--fail-on-hazards", "--report=json=r.json").returncode == 1
     findings = json.loads((tmp_path / "r.json").read_text())["findings"]
     assert [each["cause"].split()[0] for each in findings] == ["rejected-job"] * 6
+    assert sum("--flask-job-stores" in json.dumps(each) for each in findings) == 1
     accepted = [FLASK, "--fail-on-hazards", "--accept-difference=rejected-job"]
     for options in [[FLASK, "--strict-requests", "--fail-on-ignored"], ["--fail-on-hazards"], accepted]:
         done = execute(calls, *options)

@@ -61,3 +61,65 @@ def test_a_job_whose_spec_needs_a_quirk_is_held(tmp_path):
         assert "such as job 1, are kept" in server.log
     with Server(quirk="cron-seconds-first", **options) as server:
         assert server.world().advance(days=2).succeeded == 2
+
+
+def test_a_held_job_that_is_replaced_stays_held(restarted):
+    world = restarted.world()
+    for job in ["new", "old", "new", "old"]:
+        flask(world, "POST", "/jobs", {**JOB, "id": job, "replace_existing": True})
+    assert world.advance(days=2).fired == 0
+    assert [job["id"] for job in world.call("GET", "jobs")["jobs"]] == ["flask:old"]
+    world.settings(flask_executors=["slow"])
+    assert world.advance(days=1).succeeded == 1
+
+
+def test_each_job_that_fell_due_while_it_was_held_is_named(tmp_path):
+    options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
+    dates = {"first": "2026-01-02", "second": "2026-01-02", "later": "2026-02-01"}
+    with Server(flask_executors="slow", **options) as server:
+        for name, date in dates.items():
+            job = {"id": name, "func": "tasks:poll", "trigger": "date", "run_date": date, "executor": "slow"}
+            flask(server.world(), "POST", "/jobs", job)
+    with Server(**options) as server:
+        server.world().advance(days=2)
+    with Server(flask_executors="slow", **options) as server:
+        assert server.world().advance(days=40).succeeded == 1
+    assert [name for name in dates if f'"{name}" fell due' in server.log] == ["first", "second"]
+
+
+def test_a_spec_that_is_read_differently_is_replanned(tmp_path):
+    options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
+    with Server(profile="server", **options) as server:
+        server.world().call("POST", "jobs", {"spec": "0 5 9 * *"})
+        server.world().advance(hours=1)
+    daily, monthly = "2026-01-01T09:05:00Z", "2026-01-09T05:00:00Z"
+    starts = [("server", daily, False), (None, monthly, True), (None, monthly, False), ("server", daily, True)]
+    for profile, next_run, warns in starts:
+        with Server(profile=profile, **options) as server:
+            assert server.world().call("GET", "jobs")["jobs"][0]["next"] == next_run
+        assert ("job 1, now run at other times" in server.log) == warns
+
+
+def test_a_held_spec_points_to_the_profile_and_blocks_no_setting(tmp_path, cli):
+    options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
+    with Server(profile="server", **options) as server:
+        server.world().call("POST", "jobs", {"spec": "0 30 9 * *"})
+        server.world().advance(hours=1)
+    with Server(**options) as server:
+        world = server.world()
+        assert "needs another --profile" in cli("jobs", "--url", world.url).stdout
+        warning = cli("save", "recording.json", "--url", world.url).stderr
+        assert "--profile" in warning and "reset" not in warning
+        world.settings(flask_timezone="Asia/Tokyo")
+        world.settings(profile="server")
+        assert world.advance(days=1).succeeded == 1
+        assert requests.put(f"{world.url}/__admin/settings", json={"profile": "documented"}).status_code == 409
+
+
+def test_a_profile_file_that_loses_is_named(tmp_path):
+    (tmp_path / "profile.json").write_text('{"profile": "server"}')
+    with Server(database=tmp_path / "dev.db") as server:
+        server.world().settings(profile="documented")
+    with Server(database=tmp_path / "dev.db", profile_file=tmp_path / "profile.json") as server:
+        assert server.world().call("GET", "settings")["profile"] == "documented"
+    assert "the setting profile from --profile-file" in server.log

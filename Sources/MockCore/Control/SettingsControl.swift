@@ -40,7 +40,7 @@ package struct SettingsControl {
         do {
             try world.engine.store.access { db in
                 try world.engine.transaction(db) {
-                    try api.checkSpecs(db)
+                    try api.checkSpecs(formerQuirks: before.chosenQuirks, db)
                     if api.quirks != before.chosenQuirks { try Planner(api: api, db: db).planAgain() }
                     if change.has("executionQuota") { try Quota(api: api, db: db).applySetting() }
                     try world.releaseHeldJobs(db)

@@ -1,3 +1,6 @@
+import CivilTime
+import WireJSON
+
 /// Jobs whose executor is not configured. The library removes such a job when it is due. The mock does too, but holds
 /// the jobs that it finds at a restart: they keep their `next_run_time`, and are not in the agenda.
 extension FlaskAPScheduler {
@@ -19,6 +22,11 @@ extension FlaskAPScheduler {
     func release(_ job: FlaskJob, _ db: Database) throws {
         guard settings.hasExecutor(job.executor), try isMissingFromAgenda(job, db) else { return }
         try FlaskPlanner(api: self, db: db).plan(job)
+        guard !job.misfireGraceTime.isNull, let due = job.nextRun.flatMap(FlaskJob.moment)?.due, due < engine.clock.now
+        else { return }
+        shared.hints.append(
+            "the job \(JSON.string(job.id).text) fell due at \(due), while its executor was not configured; a run "
+                + "later than its misfire_grace_time is missed, and a job without a further run is removed")
     }
 
     func mustHold(_ job: FlaskJob, _ db: Database) throws -> Bool {

@@ -43,6 +43,11 @@ struct FlaskPlanner {
         if let taken {
             guard job.replaces else { throw conflict }
             try remove(taken.number)
+            if job.executor == taken.executor, try api.mustHold(taken, db) {
+                // Jobs are held by number, so the replacement takes the held job's. A pending job gives up its own.
+                try remove(job.number)
+                job.number = taken.number
+            }
         }
         if job.state == .pending { job.nextRun = firstRun(of: job) }
         job.state = .taken

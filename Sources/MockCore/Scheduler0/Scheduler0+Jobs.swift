@@ -26,6 +26,9 @@ extension Scheduler0 {
             (name: $0[0] as String, type: $0[1] as String)
         }
         let isPlanned = schedule?.dueAt != nil && executor?.type != ExecutorType.local.rawValue
+        let isHeld =
+            !isPlanned && job.status == .active && !job.spec.isEmpty
+            && RereadSpecs.needsOtherQuirks(job.spec, than: quirks)
         return JobSummary(
             id: .int(job.id), data: job.data, spec: job.spec,
             words: SpecWords.phrase(job.spec, secondsFirst: quirks.contains(.cronSecondsFirst)),
@@ -33,7 +36,7 @@ extension Scheduler0 {
             reason: isPlanned ? nil : try JobOutlook(job: job, api: self, db: db).reason(),
             last: pastRuns.jobs[job.id]?.last ?? schedule?.last, startDate: job.startDate, endDate: job.endDate,
             retryMax: job.retryMax, projectID: job.projectID, executorID: job.executorID, executor: executor?.name,
-            schedule: schedule)
+            schedule: schedule, blockedBy: isHeld ? "its spec needs another --profile or quirk" : nil)
     }
 
     /// Creates a job, by default in the world's first project and with its first executor.
@@ -116,12 +119,13 @@ extension Scheduler0 {
         }
     }
 
-    /// Throws if the current settings make the spec of a job invalid.
-    func checkSpecs(_ db: Database) throws {
+    /// Throws if the current settings make the spec of a job invalid, unless the job was already held.
+    func checkSpecs(formerQuirks: Set<Quirk>, _ db: Database) throws {
         let specs = try db.all("SELECT id, spec FROM jobs WHERE date_deleted IS NULL AND spec <> '' GROUP BY spec") {
             (id: $0[0] as Int64, spec: $0[1] as String)
         }
         for (id, spec) in specs where timetables.spec(spec) == nil {
+            if RereadSpecs.needsOtherQuirks(spec, than: formerQuirks) { continue }
             throw ControlError(
                 status: 409, error: "job \(id) has the spec \"\(spec)\", which is invalid under these settings",
                 hint: "change the settings first, or delete the job")

@@ -55,7 +55,7 @@ struct IgnoredOptions {
 
     /// The warning has no values, because one of them may be a password.
     private func overridden(_ option: String, setting: String) -> String {
-        "--\(option) has no effect: the database has another value for \(setting), which was set while the server ran "
-            + "or by a seed before version 0.5.0; PUT /__admin/settings changes it"
+        "the setting \(setting) from --profile-file or --\(option) has no effect: the database has another value, "
+            + "which was set while the server ran or by a seed before version 0.5.0; PUT /__admin/settings changes it"
     }
 }

@@ -164,6 +164,7 @@ extension World {
             try Quota(api: scheduler0, db: db).applySettingIfChanged()
             for api in apis { try api.holdUnrunnableJobs(db) }
             try releaseHeldJobs(db)
+            try RereadSpecs(api: scheduler0, db: db).planAgain()
         }
         // A new world is not checked, because a test may give it other settings.
         for api in apis { shared.hints += try api.stateNotices(db) }

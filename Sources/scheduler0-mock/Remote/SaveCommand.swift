@@ -53,7 +53,11 @@ struct SaveCommand: ParsableCommand {
         if let omitted = recording.start?.omittedSteps {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
-        if let problem = Self.problem(of: recording) { client.note("\(problem). \(Self.remedy)") }
+        if let problem = Self.problem(of: recording) {
+            // A reset would delete the jobs that only need a forgotten option.
+            let remedy = problem.contains("--profile") ? "Restart the server with them." : Self.remedy
+            client.note("\(problem). \(remedy)")
+        }
     }
 
     /// Health checks and reads of the control API do not count, because commands and the web UI make them in any world.

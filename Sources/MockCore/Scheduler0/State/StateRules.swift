@@ -75,7 +75,11 @@ struct StateRules {
         if let spec = row["spec"]?.stringValue, !spec.isEmpty {
             do {
                 _ = try quirks.storedCronSpec(spec)
-            } catch { throw reader.fail("\(pointer)/spec", error.description) }
+            } catch {
+                let wasStored = row["dateCreated"] != nil && RereadSpecs.needsOtherQuirks(spec, than: quirks)
+                let advice = wasStored ? "; the job needs the --profile and the quirks that it was created under" : ""
+                throw reader.fail("\(pointer)/spec", error.description + advice)
+            }
         } else if StateReader.isNoDate(row["startDate"] ?? "") {
             throw reader.fail(pointer, "a job needs a spec or a startDate")
         }
