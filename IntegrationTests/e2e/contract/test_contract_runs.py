@@ -4,6 +4,7 @@ import json
 import socket
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta, timezone
+from itertools import chain
 
 from support.cluster_stand_in import OPERATOR, Request, gateway, mock, rows, run
 
@@ -22,12 +23,14 @@ def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_pat
             assert not any(rows(url, 2).values())
         assert result.returncode == 0 and " 0 failed, 0 skipped" in result.stdout, result.stdout
         assert ("not checked: whether jobs run" in result.stdout) == (scenario == "webhooks")
-        for job in (job for r in front.requests if (r.method, r.path) == ("POST", "/jobs") for job in json.loads(r.body)):
+        batches = [json.loads(r.body) for r in front.requests if (r.method, r.path) == ("POST", "/jobs")]
+        for job in chain(*batches):
             start, end = (datetime.fromisoformat(job[name]) for name in ("startDate", "endDate"))
             assert end - start < timedelta(minutes=1)
 
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(check, ["runs", "runs", "webhooks", "webhooks"], ["documented", "server"] * 2, [90, -90, -90, 90]))
+        scenarios = ["runs", "runs", "webhooks", "webhooks"]
+        list(pool.map(check, scenarios, ["documented", "server"] * 2, [90, -90, -90, 90]))
 
 
 def test_a_frozen_clock_is_a_reason_to_skip_and_is_not_moved():
