@@ -33,7 +33,7 @@ extension World {
     /// Whether the webhooks of any executor, even a deleted one, go to the target of `PUT forwarding`.
     package var hasForwardedExecutor: Bool {
         let query = "SELECT \(StoredExecutor.columns) FROM executors"
-        let executors = try? engine.store.access { db in try db.all(query, [], StoredExecutor.init) }
+        let executors = engine.readForHint("the executors") { db in try db.all(query, [], StoredExecutor.init) }
         return (executors ?? []).contains {
             $0.type == .webhookURL && scheduler0.webhookDestination(of: $0).isForwarded
         }
