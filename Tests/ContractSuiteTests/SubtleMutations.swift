@@ -108,7 +108,8 @@ enum SubtleMutations {
         Mutation("a prompt is answered and paid twice", sees: "prompts", of: ["createJobsFromPrompt"], again(200)),
         Mutation(
             "a prompt costs nothing", sees: "prompts", of: ["getAccountTokens"],
-            .set("/data/tokens", 10_000)),
+            .set("/data/tokens", 10_000)
+        ).that(.isQuirk("prompts-cost-no-token")),
         Mutation("the use of AI is not counted", sees: "quotas", of: ["getAIUsage"], .set("/data/prompt/used", 0)),
         Mutation(
             "an account keeps its name", sees: "accounts", of: ["updateAccount"],

@@ -53,7 +53,8 @@ struct TestContext: Sendable {
             name: name, scenario: scenario, operationID: operationID, outcome: .passed,
             durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1))
         let findings = failure.map { Self.findings(seen, after: $0, in: check, recorder) } ?? seen.findings
-        check = recorder.add(check, seen.warnings + findings)
+        // The wording of a gateway's page says nothing about the server.
+        check = recorder.add(check, (seen.suspect == nil ? seen.warnings : []) + findings)
         progress(check)
         if check.outcome == .failed, options.failsFast { throw Stop() }
         return value

@@ -49,6 +49,9 @@ struct RowGuard {
             if row.id == RowID.unknown {
                 try await requireUnused(row, in: account)
             } else if case let verdict = await verdict(on: row, in: account), verdict != .own {
+                if verdict == .unreadable, await reader(of: row, in: account).isBlocked(row) {
+                    throw .unreachable("\(row) cannot be read")
+                }
                 throw Task.isCancelled ? .cancelled : refusal(of: row, verdict)
             }
         }

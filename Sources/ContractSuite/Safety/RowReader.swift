@@ -1,8 +1,9 @@
+import ContractReport
 import Scheduler0Client
 import Synchronization
 import WireJSON
 
-/// Reads the rows of one account for the guard and the clean-up. Its requests are not validated or reported.
+/// Reads the rows of one account for the guard and the clean-up. Its responses are normally not reported.
 struct RowReader {
     enum Reading {
         case row(JSON)
@@ -43,6 +44,14 @@ struct RowReader {
         return all
     }
 
+    /// Repeats a failed read as part of the current check, and returns whether a gateway or a missing route explains it.
+    func isBlocked(_ row: RowID) async -> Bool {
+        guard let user = recorder.target.authentication else { return false }
+        _ = try? await recorder.exchange(request(row.path, as: user), timeout: timeout)
+        let seen = recorder.state.withLock { $0.seen }
+        return seen.skipReason != nil || seen.findings.contains { $0.fault != nil }
+    }
+
     /// Whether the server accepts a key and its secret, whatever their scopes.
     func authenticates(_ key: Authentication) async -> Bool {
         [200, 403].contains(await get("/projects?limit=1&offset=0", as: key)?.status)
@@ -59,8 +68,11 @@ struct RowReader {
     }
 
     private func get(_ path: String, as caller: Authentication) async -> RawResponse? {
+        try? await RawResponse(recorder.send(request(path, as: caller), timeout, isRecorded: false).response)
+    }
+
+    private func request(_ path: String, as caller: Authentication) -> TransportRequest {
         let headers = caller.headers + (account.map { [HeaderField("X-Account-ID", $0)] } ?? [])
-        let request = TransportRequest(method: "GET", url: "\(recorder.target.baseURL)/api/v1\(path)", headers: headers)
-        return try? await RawResponse(recorder.send(request, timeout, isRecorded: false).response)
+        return TransportRequest(method: "GET", url: "\(recorder.target.baseURL)/api/v1\(path)", headers: headers)
     }
 }
