@@ -68,10 +68,6 @@ def test_the_readmes_check_of_an_sdk_passes(pytester):
     pytester.runpytest_subprocess("--scheduler0-mock-strict").assert_outcomes(passed=1)
 
 
-def test_the_readmes_swift_test_is_one_that_the_swift_suite_runs():
-    assert blocks("README.md", "swift")[0] in blocks("docs/swift.md", "swift")
-
-
 def test_the_manual_names_every_subcommand_and_option(cli):
     manual = "".join(page.read_text() for page in (ROOT / "docs").glob("*.md"))
     commands = [json.loads(cli("--experimental-dump-help").stdout)["command"]]

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.extra
 def tests(tmp_path_factory):
     """One program with the manual's samples and the tests that fail on purpose."""
     folder = tmp_path_factory.mktemp("swift")
-    for number, sample in enumerate(samples("swift", "docs/swift.md")):
+    for number, sample in enumerate(samples("swift", "docs/swift.md") + samples("swift", "README.md")):
         if sample.startswith("import "):  # The others need SwiftPM and Hummingbird, and `make test-install` runs them.
             (folder / f"Sample{number}.swift").write_text(sample)
     return build_tests(folder, [*folder.iterdir(), PACKAGES / "swift/FailingTests.swift"])
@@ -30,7 +30,7 @@ def reported(output):
 @pytest.mark.parametrize("profile", ["documented", "server"])
 def test_the_manuals_samples_pass(tests, tmp_path, profile):
     variables = {"SCHEDULER0_MOCK_PROFILE": profile, "SCHEDULER0_MOCK_STRICT": "1"}
-    assert "with 1 test" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", r"Sample\d", **variables)
+    assert "with 2 tests" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", r"Sample\d", **variables)
     assert "Executed 1 test" in succeed(tmp_path, tests, "AppTests.ReportTests", **variables)
 
 
