@@ -30,11 +30,14 @@ SOURCES       := Package.swift Sources Tests IntegrationTests
 # Suites start in the order of these lists. The longest come first, so that the cores finish together.
 # `make test` runs these on the debug build.
 SUITES        := test-swift-1 test-swift-2 test-samples test-sdk-samples test-flask-samples
-# `make test-all` also runs these, on the release build.
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
-EXTRA_SUITES  := test-sweep test-e2e-extra test-python $(E2E_SUITES) test-python-oldest test-swift-release test-page \
-	test-schemathesis test-generated test-python-versions test-cron test-sdk test-receivers test-json-schema test-flask \
-	test-differences test-disk test-document
+# `make test-ci` also runs these, on the same build.
+CI_SUITES     := $(E2E_SUITES) test-e2e-extra test-python test-sdk test-differences test-document
+# These are slow or need more tools, and their subjects rarely change.
+SLOW_SUITES   := test-swift-release test-sweep test-python-oldest test-page test-schemathesis test-generated \
+	test-python-versions test-cron test-receivers test-json-schema test-flask test-disk
+# `make test-all` runs these on the release build, after `make test`.
+EXTRA_SUITES  := $(SLOW_SUITES) $(CI_SUITES)
 ALL_SUITES    := $(SUITES) $(EXTRA_SUITES) test-swift test-e2e
 # The black-box files of `make test`.
 SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/manual/test_docs.py
@@ -54,9 +57,9 @@ script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go lint-workflows
 
-.PHONY: help run build debug release swift check test test-all test-extra test-wheel wheel debug-wheel environments \
+.PHONY: help run build debug release swift check test test-ci test-all test-extra test-wheel wheel debug-wheel environments \
 	logged-debug logged-release logged-environments test-preparation test-and-go-on built \
-	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
+	bench soak lint format packages test-packages ci-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(ALL_SUITES) $(LINTERS)
 MAKEFLAGS     += --no-print-directory
 
@@ -82,6 +85,7 @@ help:
 	@echo "make wheel          build the Python package with that program: dist/scheduler0_mock-….whl"
 	@echo "make check          run the Swift tests"
 	@echo "make test           run the Swift tests and the samples, on the build of 'make run'"
+	@echo "make test-ci        also run the main black-box suites on that build"
 	@echo "make test-all       also make the release build, and run all other suites on it (slow)"
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
@@ -132,13 +136,18 @@ test-preparation: test-packages
 	$(if $(ARGS),$(warning every suite gets ARGS; to select tests, give it to `make check` or `make test-e2e`))
 	@$(MAKE) --jobs=2 logged-debug logged-environments ENVIRONMENTS='e2e sdk-1.0.0 sdk-1.2.0'
 
+test-ci: ci-packages
+	@rm -rf $(RESULTS)
+	@$(MAKE) --jobs=2 logged-environments test-and-go-on ENVIRONMENTS='e2e sdk-1.0.0 sdk-1.2.0 build tools'
+	@$(RUN_SUITES) --set=BUILD=debug --earlier="$(SUITES)" $(CI_SUITES)
+
 # The release build and the Python environments use the time in which the debug build and `make test` leave a core idle.
 test-all: all-packages
 	@rm -rf $(RESULTS)
 	@$(MAKE) --jobs=3 logged-environments test-and-go-on logged-release
 	@$(RUN_SUITES) --set=BUILD=release --earlier="$(SUITES)" $(EXTRA_SUITES)
 
-# The last table of `make test-all` counts the failures of `make test`.
+# The last table of `make test-ci` and `make test-all` counts the failures of `make test`.
 test-and-go-on: logged-debug
 	-@$(MAKE) --assume-old=test-preparation test
 
@@ -335,9 +344,12 @@ packages: $(CXX_MODULE)
 test-packages:
 	@bash .ci/packages headers python curl patch
 
-all-packages:
-	@echo "These tests need nginx, HAProxy, Chromium, Go and Node. Missing ones are installed with apt, Python tools in .venv."
-	@bash .ci/packages headers python curl patch gateways browser node go go-libraries
+ci-packages:
+	@echo "These tests need nginx, HAProxy, Go and Node. Missing ones are installed with apt, Python tools in .venv."
+	@bash .ci/packages headers python curl patch gateways node go go-libraries
+
+all-packages: ci-packages
+	@bash .ci/packages browser
 
 $(CXX_MODULE):
 	@mkdir -p $(@D)

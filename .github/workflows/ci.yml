@@ -4,16 +4,20 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Run `make test-all` instead of `make test-ci`.
+        type: boolean
 permissions:
   contents: read
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.ref }}-${{ inputs.all }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.all && 180 || 90 }}
     container:
       image: swift:6.3-bookworm
       # Tests check that processes have ended, so orphans must be reaped.
@@ -36,5 +40,5 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: .build
-          key: build-${{ runner.arch }}-${{ steps.versions.outputs.key }}
-      - run: bash .ci/run
+          key: build-${{ runner.arch }}-${{ inputs.all }}-${{ steps.versions.outputs.key }}
+      - run: bash .ci/run ${{ inputs.all && 'all' || '' }}

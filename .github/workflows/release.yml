@@ -14,6 +14,7 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
+    with: { all: true } # make test-all
 
   linux:
     strategy:
