@@ -192,7 +192,7 @@ public struct SendTimeParty: Codable, Hashable, Sendable {
     }
 }
 
-/// Part of a day in local time, which may cross midnight.
+/// Part of a day in local time. It may cross midnight, but the real server treats such working hours as empty.
 public struct TimeOfDayWindow: Codable, Hashable, Sendable {
     /// The start and the end are written as `HH:MM`.
     public var start: String

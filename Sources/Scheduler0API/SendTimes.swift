@@ -1,6 +1,6 @@
 public import WireJSON
 
-/// The result of a ``SendTimeRequest``. Its suggestions are sorted with the best first.
+/// The result of a ``SendTimeRequest``. The best suggestion is first, and those close to a better one are last.
 public struct SendTimes: Codable, Hashable, Sendable {
     public var requestID: String
     public var referenceTime: Timestamp?

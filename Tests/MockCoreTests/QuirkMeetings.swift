@@ -254,6 +254,9 @@ extension TestWorld {
             ]
             call("POST", "/local-executors/\(executor.text)/executions", [row])
             return "\(log(job)) \(get(job)["status"]?.text ?? "")"
+        case .strictTimeWindows:
+            let nurse: JSON = ["timezone": "UTC", "working_hours": ["start": "22:00", "end": "06:00"]]
+            return call("POST", "/ai/suggestions/time", ["recipients": [nurse]]).data["suggestions"]?.text ?? ""
         case .restoreKeepsClock:
             call("POST", "/cluster/backup")
             try advance(by: "PT1H")

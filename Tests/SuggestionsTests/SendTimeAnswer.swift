@@ -42,11 +42,12 @@ struct SendTimeAnswer {
     func count(_ key: String) -> Int64? { data.at("search", key)?.intValue }
 }
 
-/// The suggestion for the one candidate at `time`, with its parts.
+/// The suggestion for the one candidate at `time`, with its parts. By default that is the reference time too.
 func scored(
     _ time: String, _ recipients: [JSON] = [["id": "r1", "timezone": "UTC"]], _ members: JSONObject = [:]
 ) throws -> JSON {
     var members = members
+    members["options.reference_time"] = members["options.reference_time"] ?? .string(time)
     members["constraints.earliest_send_at"] = .string(time)
     members["options.suggestion_count"] = 1
     members["options.candidate_interval_minutes"] = 5

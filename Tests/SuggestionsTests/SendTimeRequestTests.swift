@@ -117,13 +117,13 @@ struct SendTimeRequestTests {
             return problem.data.stringValue
         }
         let field = "json: cannot unmarshal"
-        #expect(try words([]) == "\(field) array into Go value of type SendTimeRequest")
+        #expect(try words([]) == "\(field) array into Go value of type models.SendTimeRequest")
         #expect(
             try words(sendTimeBody([["timezone": 5]]))
-                == "\(field) number into Go struct field SendTimeRequest.recipients.timezone of type string")
+                == "\(field) number into Go struct field SendTimeParticipant.recipients.timezone of type string")
         #expect(
             try words(sendTimeBody([], ["options.suggestion_count": "3"]))
-                == "\(field) string into Go struct field SendTimeRequest.options.suggestion_count of type int")
+                == "\(field) string into Go struct field SendTimeOptions.options.suggestion_count of type int")
     }
 
     @Test("what the contract does not refuse is accepted")
@@ -137,11 +137,41 @@ struct SendTimeRequestTests {
             #expect(try SendTimeAnswer([Self.berlin], [member: value]).suggestions == plain, "\(member)")
         }
         let blank = try SendTimeAnswer([Self.berlin], ["sender": ["timezone": ""]])
-        #expect(blank.data["suggestions"]?[0]?.string("sender_local", "timezone") == "UTC")
+        #expect(blank.data["suggestions"]?[0]?.string("sender_local", "timezone") == "")
         let hours: JSON = [
             "id": "r1", "timezone": "Europe/Berlin", "working_hours": ["start": "nine", "end": "17:00"],
         ]
         #expect(try SendTimeAnswer([hours]).suggestions == plain)
+    }
+
+    @Test(
+        "a window suits so many hours of a week when it is read leniently, and strictly",
+        arguments: [
+            ("working_hours", ["start": "22:00", "end": "06:00"], 40, 0),
+            ("working_hours", ["start": "07:00", "end": "24:00"], 85, 50),
+            ("working_hours", ["start": "10:00:00", "end": "12:00"], 10, 15),
+            ("working_hours", ["start": "09:00", "end": "17:00", "days": ["Monday", "tue"]], 16, 8),
+            ("working_hours", ["start": "7:00", "end": "5pm"], 50, 50),
+            ("working_hours", ["start": "22:00"], 0, 0), ("working_hours", ["days": ["xyz"]], 0, 0),
+            ("quiet_hours", ["start": "16:00", "end": "10:00"], 30, 30),
+            ("quiet_hours", ["start": "09:00", "end": "10:00", "days": ["MON"]], 39, 35),
+        ] as [(String, JSON, Int64, Int64)])
+    func windows(key: String, window: JSON, lenient: Int64, strict: Int64) throws {
+        let search: JSONObject = [
+            "options.reference_time": "2026-07-15T14:10:00Z", "options.candidate_interval_minutes": 60,
+            "constraints.working_hours_only": true, "constraints.avoid_weekends": false,
+        ]
+        let body = sendTimeBody([["timezone": "UTC", key: window]], search)
+        for (isStrict, hours) in [(false, lenient), (true, strict)] {
+            var asked: [String] = []
+            let result = suggestSendTimes(body, now: Conversation.now, requestID: "req_1") { pointer in
+                asked.append(pointer)
+                return isStrict
+            }
+            #expect(try result.get().at("search", "candidates_scored") == .int(hours))
+            #expect(try result.get()["warnings"]?.arrayValue?.isEmpty == (key == "working_hours"))
+            #expect(asked == (lenient == strict ? [] : ["/recipients/0/\(key)"]))
+        }
     }
 
     // MARK: Answers
@@ -172,19 +202,20 @@ struct SendTimeRequestTests {
                 "id", "send_at", "label", "score", "rank", "reason", "sender_local", "recipient_local_times",
                 "coverage", "flags",
             ])
-        #expect(first.string("send_at")?.hasSuffix("-04:00") == true)
+        #expect(first.string("send_at")?.hasSuffix("Z") == true)
+        #expect(first["sender_local"]?.objectValue?.keys == ["datetime", "timezone", "day", "time"])
         #expect(first["recipient_local_times"]?[1]?["recipient_id"] == "recipient_1")
         let more = try SendTimeAnswer(
             [Self.berlin], ["options.include_score_breakdown": true, "options.include_rejected_summary": true])
         #expect(more.suggestions[0]["score_breakdown"] != nil)
-        #expect(more.data["rejected_summary"] == ["INSUFFICIENT_RECIPIENT_COVERAGE": 96, "WEEKEND": 96])
+        #expect(more.data["rejected_summary"] == ["WEEKEND": 96])
     }
 
     @Test("who has no working hours, and holidays that nobody named, are warned of")
     func warnings() throws {
         let warnings = try SendTimeAnswer(body: Self.full).data["warnings"]?.arrayValue ?? []
-        #expect(warnings.map { $0.string("participant_id") } == ["r1", "recipient_1", nil])
-        #expect(warnings.last?.string("code") == "HOLIDAY_POLICY_UNAVAILABLE")
+        #expect(warnings.map { $0.string("participant_id") } == [nil, "r1", nil])
+        #expect(warnings.first?.string("code") == "HOLIDAY_POLICY_UNAVAILABLE")
         let sender = try SendTimeAnswer([Self.berlin], ["sender": ["id": "me", "timezone": "UTC"]])
         #expect(sender.data["warnings"]?[0]?["participant_id"] == "me")
     }

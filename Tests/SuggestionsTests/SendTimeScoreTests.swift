@@ -4,6 +4,8 @@ import WireJSON
 @Suite("Scores of send times")
 struct SendTimeScoreTests {
     private static let utc: JSON = ["id": "r1", "timezone": "UTC"]
+    private static let working = "This falls within the recipient's working hours."
+    private static let overlap = "It also overlaps with the sender's working hours."
 
     private func score(_ time: String, _ recipients: [JSON] = [utc], _ members: JSONObject = [:]) throws -> Double? {
         try scored(time, recipients, members)["score"]?.doubleValue
@@ -15,88 +17,85 @@ struct SendTimeScoreTests {
         return .object(all)
     }
 
-    @Test("a plain working hour has every part but urgency in full")
+    @Test("a plain working hour has every part but urgency and a preferred window in full")
     func plain() throws {
         let found = try scored("2026-07-16T10:00:00Z", [Self.utc])
         #expect(
             found["score_breakdown"]?.text == """
-                {"recipient_working_hours":0.3,"preferred_recipient_window":0.2,"sender_recipient_overlap":0.15,\
-                "recipient_coverage":0.15,"message_priority":0.06,"delay_preference":0.05,"day_preference":0.05,\
-                "penalties":0}
+                {"day_preference":0.05,"delay_preference":0.05,"message_priority":0.06,"penalties":0,\
+                "preferred_recipient_window":0,"recipient_coverage":0.15,"recipient_working_hours":0.3,\
+                "sender_recipient_overlap":0.15}
                 """)
-        #expect(found["score"]?.doubleValue == 0.96)
+        #expect(found["score"]?.doubleValue == 0.76)
     }
 
-    @Test("outside working hours the hours and the preference are missing")
+    @Test("outside working hours the hours and the overlap are missing")
     func outside() throws {
-        #expect(try score("2026-07-16T19:00:00Z") == 0.46)
+        #expect(try score("2026-07-16T19:00:00Z") == 0.31)
     }
 
     @Test(
         "the priority counts a tenth",
-        arguments: [("high", 0.98), ("normal", 0.96), ("low", 0.94)])
+        arguments: [("high", 0.78), ("HIGH", 0.78), ("normal", 0.76), ("low", 0.74)])
     func priorities(priority: String, expected: Double) throws {
         #expect(try score("2026-07-16T10:00:00Z", [Self.utc], ["message.priority": .string(priority)]) == expected)
     }
 
-    @Test("a preferred window counts where one is named, else working hours do")
+    @Test("a preferred window adds a fifth")
     func preferred() throws {
         let picky: JSONObject = ["preferences.preferred_recipient_windows": [["start": "14:00", "end": "16:00"]]]
         #expect(try score("2026-07-16T10:00:00Z", [Self.utc], picky) == 0.76)
         let found = try scored("2026-07-16T14:00:00Z", [Self.utc], picky)
         #expect(found["score"]?.doubleValue == 0.96)
-        #expect(found["flags"] == ["PREFERRED_RECIPIENT_WINDOW"])
-        #expect(found.string("reason") == "Within working hours for all recipients, in a preferred window.")
+        #expect(found["flags"] == ["SENDER_RECIPIENT_OVERLAP", "PREFERRED_RECIPIENT_WINDOW"])
+        #expect(found.string("reason") == "\(Self.working) It matches a preferred recipient window. \(Self.overlap)")
     }
 
     @Test("the sender counts when there is one")
     func sender() throws {
         let away: JSONObject = ["sender": ["timezone": "Asia/Tokyo"]]
-        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], away) == 0.81)
-        var alone = away
-        alone["preferences.prefer_sender_recipient_overlap"] = false
-        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], alone) == 0.96)
+        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], away) == 0.61)
+        let alone: JSONObject = ["preferences.prefer_sender_recipient_overlap": false]
+        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], alone) == 0.61)
         let here = try scored("2026-07-16T10:00:00Z", [Self.utc], ["sender": ["timezone": "Europe/London"]])
-        #expect(here["score"]?.doubleValue == 0.96)
+        #expect(here["score"]?.doubleValue == 0.76)
         #expect(here["flags"] == ["SENDER_RECIPIENT_OVERLAP"])
-        #expect(here.string("reason") == "Within working hours for all recipients, while the sender is working.")
+        #expect(here.string("reason") == "\(Self.working) \(Self.overlap)")
         #expect(here.string("sender_local", "time") == "11:00")
     }
 
-    @Test("shares of recipients count in part")
+    @Test("shares of recipients count in part, and their penalties in full")
     func shares() throws {
         let tokyo: JSON = ["id": "r2", "timezone": "Asia/Tokyo"]
         let found = try scored("2026-07-16T10:00:00Z", [Self.utc, tokyo])
         #expect(found.at("score_breakdown", "recipient_working_hours")?.doubleValue == 0.15)
-        #expect(found["score"]?.doubleValue == 0.71)
-        #expect(found.string("reason") == "Within working hours for 1 of 2 recipients.")
+        #expect(found["score"]?.doubleValue == 0.54)
+        #expect(found.at("score_breakdown", "sender_recipient_overlap")?.doubleValue == 0.08)
+        let lunchInTokyo = try scored("2026-07-16T03:00:00Z", [Self.utc, tokyo])
+        #expect(lunchInTokyo.at("score_breakdown", "penalties")?.doubleValue == 0.1)
     }
 
     @Test("the day is the first recipient's: Fridays half, weekends a fifth")
     func days() throws {
-        #expect(try score("2026-07-17T10:00:00Z") == 0.94)
+        #expect(try score("2026-07-17T10:00:00Z") == 0.74)
         let weekend = recipient(["working_hours": ["start": "09:00", "end": "17:00", "days": ["saturday", "Sun"]]])
-        #expect(try score("2026-07-18T10:00:00Z", [weekend]) == 0.92)
+        #expect(try score("2026-07-18T10:00:00Z", [weekend]) == 0.72)
     }
 
-    @Test("sooner is better by a twentieth")
-    func delay() throws {
-        let answer = try SendTimeAnswer([
-            "constraints.earliest_send_at": "2026-07-16T10:00:00Z",
-            "constraints.latest_send_at": "2026-07-16T11:00:00Z", "options.candidate_interval_minutes": 60,
-            "options.include_score_breakdown": true,
-        ])
-        #expect(
-            answer.suggestions.compactMap { $0.at("score_breakdown", "delay_preference")?.doubleValue } == [0.05, 0])
+    @Test("the delay's part falls to 0 over the horizon", arguments: [(13, 0.05), (15, 0.03), (18, 0), (25, 0)])
+    func delay(day: Int, expected: Double) throws {
+        let search: JSONObject = ["options.reference_time": "2026-07-13T10:00:00Z", "options.search_horizon_days": 5]
+        let found = try scored("2026-07-\(day)T10:00:00Z", [Self.utc], search)
+        #expect(found.at("score_breakdown", "delay_preference")?.doubleValue == expected)
     }
 
     @Test(
         "what speaks against a time is taken off",
         arguments: [
-            ("2026-07-16T12:00:00Z", 0.86), ("2026-07-16T12:55:00Z", 0.86), ("2026-07-16T13:00:00Z", 0.96),
-            ("2026-07-16T16:30:00Z", 0.86), ("2026-07-16T16:25:00Z", 0.96), ("2026-07-16T16:55:00Z", 0.86),
-            ("2026-07-16T09:00:00Z", 0.93), ("2026-07-16T09:10:00Z", 0.93), ("2026-07-16T09:15:00Z", 0.96),
-            ("2026-07-17T14:55:00Z", 0.94), ("2026-07-17T15:00:00Z", 0.84),
+            ("2026-07-16T12:00:00Z", 0.66), ("2026-07-16T12:55:00Z", 0.66), ("2026-07-16T13:00:00Z", 0.76),
+            ("2026-07-16T16:30:00Z", 0.66), ("2026-07-16T16:25:00Z", 0.76), ("2026-07-16T16:55:00Z", 0.66),
+            ("2026-07-16T09:00:00Z", 0.73), ("2026-07-16T09:10:00Z", 0.73), ("2026-07-16T09:15:00Z", 0.76),
+            ("2026-07-17T14:55:00Z", 0.74), ("2026-07-17T15:00:00Z", 0.64),
         ])
     func penalties(time: String, expected: Double) throws {
         #expect(try score(time) == expected)
@@ -105,11 +104,11 @@ struct SendTimeScoreTests {
     @Test(
         "the edges of quiet hours are avoided",
         arguments: [
-            ("20:30", 0.46), ("20:35", 0.36), ("20:55", 0.36), ("06:00", 0.36), ("06:25", 0.36), ("06:30", 0.46),
+            ("20:25", 0.31), ("20:30", 0.21), ("21:30", 0.21), ("21:35", 0.31), ("06:30", 0.21), ("06:35", 0.31),
         ])
     func quietEdges(clock: String, expected: Double) throws {
         let rested = recipient(["quiet_hours": ["start": "21:00", "end": "06:00"]])
-        #expect(try score("2026-07-16T\(clock):00Z", [rested]) == expected)
+        #expect(try score("2026-07-16T\(clock):00Z", [rested], ["constraints.respect_quiet_hours": false]) == expected)
     }
 
     @Test("an avoided window costs a tenth, once")
@@ -119,19 +118,17 @@ struct SendTimeScoreTests {
                 ["start": "10:00", "end": "11:00"], ["start": "10:00", "end": "12:00"],
             ]
         ]
-        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], windows) == 0.86)
-        #expect(try score("2026-07-16T13:00:00Z", [Self.utc], windows) == 0.96)
+        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], windows) == 0.66)
+        #expect(try score("2026-07-16T13:00:00Z", [Self.utc], windows) == 0.76)
     }
 
     @Test("a pressing message loses by waiting more than two days")
     func late() throws {
-        #expect(try score("2026-07-20T10:00:00Z", [Self.utc], ["message.priority": "high"]) == 0.83)
-        #expect(try score("2026-07-20T10:00:00Z", [Self.utc], ["message.priority": "normal"]) == 0.96)
-        let edge: JSONObject = [
-            "message.priority": "high", "options.reference_time": "2026-07-14T10:00:00Z",
-        ]
-        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], edge) == 0.98)
-        #expect(try score("2026-07-16T10:05:00Z", [Self.utc], edge) == 0.83)
+        var search: JSONObject = ["message.priority": "high", "options.reference_time": "2026-07-14T10:00:00Z"]
+        #expect(try score("2026-07-16T10:00:00Z", [Self.utc], search) == 0.77)
+        #expect(try score("2026-07-16T10:05:00Z", [Self.utc], search) == 0.62)
+        search["message.priority"] = "normal"
+        #expect(try score("2026-07-16T10:05:00Z", [Self.utc], search) == 0.75)
     }
 
     @Test("a score is never below nothing")
@@ -151,19 +148,21 @@ struct SendTimeScoreTests {
 
     @Test("the first working hour is flagged")
     func flags() throws {
-        #expect(try scored("2026-07-16T09:55:00Z")["flags"] == ["RECIPIENT_WORKDAY_START"])
-        #expect(try scored("2026-07-16T10:00:00Z")["flags"] == nil)
+        #expect(try scored("2026-07-16T09:55:00Z")["flags"] == ["RECIPIENT_WORKDAY_START", "SENDER_RECIPIENT_OVERLAP"])
+        #expect(try scored("2026-07-16T10:00:00Z")["flags"] == ["SENDER_RECIPIENT_OVERLAP"])
+        #expect(try scored("2026-07-16T08:55:00Z")["flags"] == nil)
     }
 
     @Test("an urgent message is to be sent now, whatever the hour")
     func urgent() throws {
         let answer = try SendTimeAnswer([
             "message.priority": "urgent", "options.reference_time": "2026-07-18T03:20:00Z",
-            "options.suggestion_count": 2,
+            "options.suggestion_count": 2, "constraints.avoid_weekends": false, "options.include_score_breakdown": true,
         ])
         let first = answer.suggestions[0]
         #expect(first.string("label") == "Send now")
         #expect(first["score"]?.doubleValue == 1)
+        #expect(first["score_breakdown"]?.text == #"{"message_priority":0.1,"penalties":0}"#)
         #expect(first["flags"] == ["IMMEDIATE_SEND_RECOMMENDED", "URGENT_MESSAGE"])
         #expect(answer.times == ["2026-07-18T03:20:00Z", "2026-07-20T09:30:00Z"])
         #expect(answer.data.at("send_now", "recommended") == true)
@@ -180,8 +179,12 @@ struct SendTimeScoreTests {
             try SendTimeAnswer(["options.reference_time": .string(reference)]).data["send_now"]
         }
         #expect(try now("2026-07-16T10:07:00Z")?["recommended"] == true)
-        #expect(try now("2026-07-16T10:07:00Z")?["score"]?.doubleValue == 0.96)
+        #expect(try now("2026-07-16T10:07:00Z")?["score"]?.doubleValue == 0.76)
         #expect(try now("2026-07-16T03:00:00Z")?["recommended"] == false)
+        #expect(try now("2026-07-17T16:45:00Z")?["score"]?.doubleValue == 0.53)
+        #expect(try now("2026-07-18T10:00:00Z")?["score"]?.doubleValue == 0)
+        let delayed = try SendTimeAnswer(["constraints.minimum_delay_seconds": 7200]).data
+        #expect(delayed.at("send_now", "recipient_local_times")?[0]?["time"] == "16:10")
         #expect(try SendTimeAnswer(["options.evaluate_send_now": false]).data["send_now"] == nil)
     }
 }

@@ -21,14 +21,14 @@ struct SendTimeSearchTests {
         #expect(whole.count("candidates_generated") == 337)
     }
 
-    @Test("the horizon counts from where the window begins and is thirty days at most; a latest time has no bound")
+    @Test("the horizon counts from the reference time and is thirty days at most; a latest time has no bound")
     func horizon() throws {
         func end(_ members: JSONObject) throws -> String? {
             try SendTimeAnswer(members).data.string("search", "window_end")
         }
         #expect(try end(["options.search_horizon_days": 1]) == "2026-07-16T14:10:00Z")
         #expect(try end(["options.search_horizon_days": 400]) == "2026-08-14T14:10:00Z")
-        #expect(try end(["constraints.earliest_send_at": "2026-08-01T00:00:00Z"]) == "2026-08-08T00:00:00Z")
+        #expect(try end(["constraints.earliest_send_at": "2026-08-01T00:00:00Z"]) == "2026-07-22T14:10:00Z")
         #expect(
             try end(["constraints.latest_send_at": "2026-08-24T00:00:00Z", "options.search_horizon_days": 2])
                 == "2026-08-24T00:00:00Z")
@@ -40,6 +40,13 @@ struct SendTimeSearchTests {
         #expect(problem.data.string("field") == "constraints.latest_send_at")
     }
 
+    @Test("any delay gives a window that can be written", arguments: [(Int64.min, 3), (.max, 0)])
+    func extremeDelay(seconds: Int64, count: Int) throws {
+        let answer = try SendTimeAnswer(["constraints.minimum_delay_seconds": .int(seconds)])
+        #expect(answer.times.count == count)
+        #expect(Instant(rfc3339: answer.data.string("search", "window_start") ?? "") != nil)
+    }
+
     @Test("no suitable time is an answer, with what would help")
     func noCandidates() throws {
         let answer = try SendTimeAnswer([
@@ -48,7 +55,8 @@ struct SendTimeSearchTests {
         ])
         #expect(answer.data["suggestions"] == [])
         #expect(answer.data.string("no_suggestion", "code") == "NO_VALID_CANDIDATES")
-        #expect(answer.data.at("no_suggestion", "recommendations")?[0] == "Set avoid_weekends to false.")
+        #expect(
+            answer.data.at("no_suggestion", "recommendations")?[0] == "Extend latest_send_at or search_horizon_days.")
         let past = try SendTimeAnswer(["constraints.latest_send_at": "2020-01-01T00:00:00Z"])
         #expect(past.count("candidates_generated") == 0)
         #expect(past.data.string("no_suggestion", "code") == "NO_VALID_CANDIDATES")
@@ -69,27 +77,27 @@ struct SendTimeSearchTests {
 
     @Test("each rule rejects what it is about, only while it is on, and under every code that applies")
     func rejectionCodes() throws {
-        func alone(_ code: String, _ count: Int64) -> JSON {
-            .object(["INSUFFICIENT_RECIPIENT_COVERAGE": .int(count), code: .int(count)])
-        }
         let quiet: JSONObject = ["quiet_hours": ["start": "22:00", "end": "07:00"]]
-        #expect(try rejections(quiet) == alone("RECIPIENT_QUIET_HOURS", 9))
-        #expect(try rejections(quiet, ["constraints.respect_quiet_hours": false]) == [:])
+        #expect(try rejections(quiet) == ["RECIPIENT_QUIET_HOURS": 9])
+        #expect(try rejections(quiet, ["constraints.respect_quiet_hours": false]) == .none)
         let working: JSONObject = ["constraints.working_hours_only": true]
-        #expect(try rejections([:], working) == alone("RECIPIENT_OUTSIDE_WORKING_HOURS", 16))
+        #expect(try rejections([:], working) == ["RECIPIENT_OUTSIDE_WORKING_HOURS": 16])
         #expect(
             try rejections(quiet, working)?.text
-                == #"{"INSUFFICIENT_RECIPIENT_COVERAGE":16,"RECIPIENT_OUTSIDE_WORKING_HOURS":16,"#
-                + #""RECIPIENT_QUIET_HOURS":9}"#)
+                == #"{"RECIPIENT_OUTSIDE_WORKING_HOURS":16,"RECIPIENT_QUIET_HOURS":9}"#)
         let holiday: JSONObject = ["holiday_policy.dates": ["2026-07-16"], "constraints.avoid_holidays": true]
-        #expect(try rejections([:], holiday) == alone("HOLIDAY", 24))
-        #expect(try rejections([:], ["holiday_policy.dates": ["2026-07-16"]]) == [:])
+        #expect(try rejections([:], holiday) == ["HOLIDAY": 24])
+        #expect(try rejections([:], ["holiday_policy.dates": ["2026-07-16"]]) == .none)
         let delay: JSONObject = [
-            "options.reference_time": "2026-07-16T00:00:00Z", "constraints.minimum_delay_seconds": 9000,
+            "options.reference_time": "2026-07-16T05:00:00Z", "constraints.minimum_delay_seconds": -10_800,
         ]
         #expect(try rejections([:], delay) == ["BELOW_MINIMUM_DELAY": 3])
         let sender: JSONObject = ["sender": ["timezone": "UTC", "quiet_hours": ["start": "00:00", "end": "06:00"]]]
         #expect(try rejections([:], sender) == ["SENDER_QUIET_HOURS": 6])
+        #expect(try rejections(quiet, sender) == ["RECIPIENT_QUIET_HOURS": 3, "SENDER_QUIET_HOURS": 6])
+        for policy in [["strategy": "majority"], ["minimum_recipient_coverage": 0.9]] as [JSON] {
+            #expect(try rejections(quiet, ["group_policy": policy])?["INSUFFICIENT_RECIPIENT_COVERAGE"] == 9)
+        }
     }
 
     @Test("availability blocks only where a free calendar is required, the sender's too")
@@ -108,12 +116,12 @@ struct SendTimeSearchTests {
                 ],
             ]
         }
-        #expect(try rejections([:], busy("r1")) == ["CALENDAR_BUSY": 4, "INSUFFICIENT_RECIPIENT_COVERAGE": 4])
+        #expect(try rejections([:], busy("r1")) == ["CALENDAR_BUSY": 4])
         #expect(try rejections([:], busy("me")) == ["CALENDAR_BUSY": 4])
-        #expect(try rejections([:], busy("who")) == [:])
+        #expect(try rejections([:], busy("who")) == .none)
         var optional = busy("r1")
         optional["constraints.require_calendar_free"] = nil
-        #expect(try rejections([:], optional) == [:])
+        #expect(try rejections([:], optional) == .none)
     }
 
     @Test(
@@ -121,7 +129,7 @@ struct SendTimeSearchTests {
         arguments: [
             ("all_recipients", nil, 0), ("all_recipients", 0.5, 2), ("primary_recipients", nil, 6),
             ("majority", nil, 2),
-            ("majority", 0.3, 14), ("majority", 0, 24), ("best_effort", nil, 14),
+            ("majority", 0.3, 14), ("majority", 0, 24), ("best_effort", nil, 24),
         ] as [(String, Double?, Int64)])
     func coverage(strategy: String, minimum: Double?, expected: Int64) throws {
         func party(_ start: String, _ end: String, _ role: String = "") -> JSON {
@@ -152,7 +160,7 @@ struct SendTimeSearchTests {
             return try SendTimeAnswer(all).hours
         }
         #expect(try hours(["options.suggestion_count": 2]) == ["13:00", "15:00"])
-        #expect(try hours(["options.suggestion_count": 5]) == ["13:00", "13:30", "14:00", "14:30", "15:00"])
+        #expect(try hours(["options.suggestion_count": 5]) == ["13:00", "15:00", "13:30", "14:00", "14:30"])
         #expect(
             try hours(["options.suggestion_count": 3, "options.minimum_suggestion_spacing_minutes": 60])
                 == ["13:00", "14:00", "15:00"])
@@ -163,7 +171,8 @@ struct SendTimeSearchTests {
     @Test("labels say the day as the first recipient sees it")
     func labels() throws {
         func label(_ time: String, _ zone: String) throws -> String? {
-            try scored(time, [["timezone": .string(zone)]]).string("label")
+            try scored(time, [["timezone": .string(zone)]], ["options.reference_time": "2026-07-15T14:10:00Z"]).string(
+                "label")
         }
         #expect(try label("2026-07-15T16:00:00Z", "UTC") == "Today afternoon")
         #expect(try label("2026-07-16T11:55:00Z", "UTC") == "Tomorrow morning")

@@ -120,6 +120,7 @@ struct SuggestionsFuzzTests {
             }
             let count = Int64.random(in: 1...10, using: &numbers)
             let spacing = Int64.random(in: 0...300, using: &numbers)
+            let diversifies = Bool.random(using: &numbers)
             let answer = try SendTimeAnswer(
                 recipients,
                 [
@@ -129,13 +130,16 @@ struct SuggestionsFuzzTests {
                     "options.include_rejected_summary": true,
                     "group_policy.strategy": ["all_recipients", "majority", "best_effort"][
                         Int.random(in: 0..<3, using: &numbers)],
-                    "options.diversify_suggestions": .bool(.random(using: &numbers)),
+                    "options.diversify_suggestions": .bool(diversifies),
                     "preferences.preferred_recipient_windows": [window()],
                     "preferences.avoid_recipient_windows": [window()],
                 ])
             #expect(answer.suggestions.count <= Int(count))
             #expect(answer.suggestions.isEmpty == (answer.count("candidates_scored") == 0))
-            #expect(answer.scores == answer.scores.sorted(by: >))
+            #expect(answer.scores.first == answer.scores.max())
+            // The times that were passed over follow the others, again with the best first.
+            let rises = zip(answer.scores, answer.scores.dropFirst()).count { $0 < $1 }
+            #expect(rises <= (diversifies ? 1 : 0))
             #expect(answer.scores.allSatisfy { (0...1).contains($0) })
             let summed = answer.data["rejected_summary"]?.objectValue?.reduce(0) { $0 + ($1.value.intValue ?? 0) } ?? 0
             #expect(summed >= answer.count("candidates_rejected") ?? .max)

@@ -1,9 +1,19 @@
 import ContractReport
 import WireJSON
 
-/// Probes of AI settings and prompts.
+/// Probes of AI settings, prompts and send times.
 extension Probe {
     static let prompts: [Probe] = [
+        Probe("strict-time-windows") { server in
+            let nurse: JSON = ["timezone": "UTC", "working_hours": ["start": "22:00", "end": "06:00"]]
+            let search: JSON = ["recipients": [nurse], "constraints": ["working_hours_only": true]]
+            let response = try await server.send("POST", "/ai/suggestions/time", search)
+            try response.required(200)
+            let times = response.data["suggestions"]?.arrayValue
+            return Result(
+                present: times?.isEmpty == true, absent: times?.isEmpty == false,
+                "working hours across midnight get \(times?.count ?? 0) send times")
+        },
         Probe("settings-without-model") { server in
             let settings = try await server.read("/ai/settings")
             let count = ["provider", "model"].count { settings[$0] != nil }

@@ -429,6 +429,13 @@ extension Quirk {
                 server: "A job runs twice when the clocks go back and its local time occurs twice.",
                 instead: "Schedule the job outside the repeated hour or in UTC, or deduplicate runs in the receiver.",
                 evidence: .run)
+        case .strictTimeWindows:
+            QuirkFacts(
+                [], "In a request for send times, working hours may cross midnight, end at `24:00` and name `Monday`.",
+                server: "Working hours across midnight are empty, and `24:00` takes the default time. Only days of "
+                    + "three letters count, and only in working hours.",
+                instead: "Write days as `MON` and times as `HH:MM`. End working hours by `23:59` of the same day, "
+                    + "and give other windows no days.")
         case .cronSearchFiveYears:
             QuirkFacts(
                 [], "A job runs at every time that matches its spec.",

@@ -107,6 +107,9 @@ public enum Quirk: Int, CaseIterable, Sendable {
     case restoreKeepsClock
     case backupsBelongToSystem
 
+    // Send times
+    case strictTimeWindows
+
     /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
     package var isWarningOnly: Bool { self == .endlessCronSearch || self == .unusualClockChanges }
 

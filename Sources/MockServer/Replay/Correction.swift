@@ -23,6 +23,7 @@ struct Correction {
     private static let usedUp = "the usage shows the fault ai-quota-used"
     private static let statusWord = "the status has the Go client's word"
     private static let backupCause = "the error gives its cause in words"
+    private static let sendTimes = "send times follow the real server's rules"
     private static let lastCall = "the last run of a Flask-APScheduler job is its last call, also a manual one"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
@@ -59,6 +60,9 @@ struct Correction {
         Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .text("unable to open"), backupCause),
         Correction(revision: 5, "GET /__admin/jobs", .body("/jobs/*/last"), lastCall),
         Correction(revision: 5, "PUT /__admin/jobs/*", .body("/last"), lastCall),
+        Correction(revision: 6, "POST /api/v1/ai/suggestions/time", .body("/data"), sendTimes),
+        Correction(revision: 6, "POST /api/v1/ai/send-time-suggestions", .body("/data"), sendTimes),
+        Correction(revision: 6, "POST /api/v1/send-time-suggestions", .body("/data"), sendTimes),
     ]
 
     /// The first `Recording.revision` with the corrected result.

@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// The components of a candidate time's score, each from 0 to 1.
 ///
-/// Read in source: server-behaviour 10.5, Search, 5. A component about recipients is the fraction of them who meet its
+/// Observed: server-behaviour 10.5, Search, 5. A component about recipients is the fraction of them who meet its
 /// condition.
 struct CandidateScore {
     let workingHours: Double
@@ -30,14 +30,18 @@ struct CandidateScore {
         return Int((min(max(sum, 0), 1) * 100).rounded())
     }
 
-    /// Returns the penalty for sending to one recipient at this local time.
-    static func penalty(_ party: SendTimeRequest.Party, _ moment: LocalMoment) -> Double {
+    /// Returns the penalty for sending at the recipients' local times. Each cause counts once, if it applies to anyone.
+    static func penalty(_ request: SendTimeRequest, _ moments: [LocalMoment]) -> Double {
         var sum = 0.0
-        if moment.dateTime.hour == 12 { sum += 0.10 }
-        if let left = party.workingHours.minutesUntilEnd(moment), left <= 30 { sum += 0.10 }
-        if let since = party.workingHours.minutesSinceStart(moment), since < 15 { sum += 0.03 }
-        if let quiet = party.quietHours, !quiet.contains(moment), quiet.isNearEdge(moment, minutes: 30) { sum += 0.10 }
-        if moment.weekday == 5, moment.dateTime.hour >= 15 { sum += 0.10 }
+        func add(_ amount: Double, if applies: (SendTimeRequest.Party, LocalMoment) -> Bool) {
+            if zip(request.recipients, moments).contains(where: applies) { sum += amount }
+        }
+        add(0.10) { _, moment in moment.dateTime.hour == 12 }
+        add(0.10) { party, moment in party.workingHours.minutesUntilEnd(moment) ?? .max <= 30 }
+        add(0.03) { party, moment in party.workingHours.minutesSinceStart(moment) ?? .max < 15 }
+        add(0.10) { party, moment in party.quietHours?.isNearEdge(moment, minutes: 30) == true }
+        add(0.10) { _, moment in moment.weekday == 5 && moment.dateTime.hour >= 15 }
+        add(0.10) { _, moment in request.preferences.avoidedWindows.contains { $0.contains(moment) } }
         return sum
     }
 

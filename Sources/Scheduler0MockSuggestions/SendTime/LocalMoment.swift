@@ -35,8 +35,12 @@ struct LocalMoment: Hashable, Sendable {
     /// `09:30`.
     var clock: String { "\(Self.twoDigits(dateTime.hour)):\(Self.twoDigits(dateTime.minute))" }
 
-    /// RFC 3339 with the zone's offset.
-    var text: String { instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant)) }
+    /// RFC 3339 with the zone's offset, in whole seconds.
+    var text: String { instant.wholeSeconds.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant)) }
 
     private static func twoDigits(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
+}
+
+extension Instant {
+    var wholeSeconds: Instant { Instant(seconds: secondsRoundedDown) }
 }

@@ -1,7 +1,7 @@
 internal import CivilTime
 
-/// Why a candidate time is rejected. Read in source: server-behaviour 10.5, Search, 3.
-enum SendTimeRejection: String, CaseIterable {
+/// Why a candidate time is rejected. Observed: server-behaviour 10.5, Search, 3.
+enum SendTimeRejection: String {
     case belowMinimumDelay = "BELOW_MINIMUM_DELAY"
     case recipientOutsideWorkingHours = "RECIPIENT_OUTSIDE_WORKING_HOURS"
     case recipientQuietHours = "RECIPIENT_QUIET_HOURS"
@@ -50,10 +50,7 @@ struct SendTimeEvaluator {
         let recipients = zonePlaces.map { moments[$0] }
         let sender = request.sender.map { LocalMoment(instant, in: $0.zone) }
         let against = zip(request.recipients, recipients).map(rejections)
-        var codes = sender.map { rejections(ofSenderAt: $0) } ?? []
-        if instant < search.referenceTime + request.constraints.minimumDelay { codes.insert(.belowMinimumDelay) }
-        if !isCovered(against.map(\.isEmpty)) { codes.insert(.insufficientRecipientCoverage) }
-        if !codes.isEmpty { for some in against { codes.formUnion(some) } }
+        let codes = rejections(senderAt: sender, ofRecipients: against)
         let validCount = against.count(where: \.isEmpty)
         return SendTimeEvaluation(
             instant: instant, sender: sender, recipients: recipients, validCount: validCount, rejections: codes,
@@ -75,28 +72,37 @@ struct SendTimeEvaluator {
         return codes
     }
 
-    private func rejections(ofSenderAt moment: LocalMoment) -> Set<SendTimeRejection> {
-        guard let sender = request.sender else { return [] }
+    /// Returns why a time is rejected, given what speaks against it for each recipient.
+    private func rejections(
+        senderAt moment: LocalMoment?, ofRecipients against: [[SendTimeRejection]]
+    ) -> Set<SendTimeRejection> {
         var codes: Set<SendTimeRejection> = []
-        if request.constraints.respectsQuietHours, sender.quietHours?.contains(moment) == true {
-            codes.insert(.senderQuietHours)
+        if let sender = request.sender, let moment {
+            if request.constraints.respectsQuietHours, sender.quietHours?.contains(moment) == true {
+                return [.senderQuietHours]
+            }
+            if isBusy(sender, moment) { codes.insert(.calendarBusy) }
         }
-        if isBusy(sender, moment) { codes.insert(.calendarBusy) }
-        return codes
+        if isCovered(against.map(\.isEmpty)) { return codes }
+        let policy = request.groupPolicy
+        if policy.strategy == .majority || policy.minimumCoverage ?? 1 < 1 {
+            codes.insert(.insufficientRecipientCoverage)
+        }
+        return codes.union(against.joined())
     }
 
     private func isBusy(_ party: SendTimeRequest.Party, _ moment: LocalMoment) -> Bool {
         calendars[party.id]?.contains { $0.contains(moment.instant) } ?? false
     }
 
-    /// Whether the time suits enough recipients. Read in source: server-behaviour 10.5, Search, 4. Under
+    /// Whether the time suits enough recipients. Observed: server-behaviour 10.5, Search, 4. Under
     /// `primary_recipients`, everybody is required if nobody has the role `primary`.
     private func isCovered(_ isValid: [Bool]) -> Bool {
         let share = Double(isValid.count(where: \.self)) / Double(isValid.count)
         switch request.groupPolicy.strategy {
         case .allRecipients: return share >= request.groupPolicy.minimumCoverage ?? 1
         case .majority: return share >= request.groupPolicy.minimumCoverage ?? 0.5
-        case .bestEffort: return share > 0
+        case .bestEffort: return true
         case .primaryRecipients:
             let hasPrimary = request.recipients.contains(where: \.isPrimary)
             return zip(request.recipients, isValid).allSatisfy { $1 || hasPrimary && !$0.isPrimary }
@@ -108,33 +114,19 @@ struct SendTimeEvaluator {
     private func score(
         _ instant: Instant, _ sender: LocalMoment?, _ recipients: [LocalMoment], _ validCount: Int
     ) -> CandidateScore {
-        var (working, preferred, penalties) = (0.0, 0.0, 0.0)
-        let preferences = request.preferences
-        for (party, moment) in zip(request.recipients, recipients) {
-            let isWorking = party.workingHours.contains(moment)
-            if isWorking { working += 1 }
-            // Without preferred windows, the working hours count as preferred.
-            if preferences.preferredWindows.isEmpty ? isWorking : preferences.prefers(moment) { preferred += 1 }
-            penalties += CandidateScore.penalty(party, moment)
-            if preferences.avoidedWindows.contains(where: { $0.contains(moment) }) { penalties += 0.10 }
-        }
         let count = Double(recipients.count)
+        let working = Double(zip(request.recipients, recipients).count { $0.workingHours.contains($1) }) / count
+        let preferred = Double(recipients.count(where: request.preferences.prefers)) / count
+        let overlaps = request.preferences.prefersOverlap && request.isSenderWorkingOrAbsent(sender)
+        let delay = instant - search.referenceTime
+        let promptness = max(0, 1 - Double(delay.milliseconds) / Double(search.horizon.milliseconds))
+        var penalties = CandidateScore.penalty(request, recipients)
         let isPressing = request.message.priority == .high || request.message.priority == .urgent
-        if isPressing, instant - search.referenceTime > .hours(48) { penalties += 0.15 * count }
-        // The overlap gets the full score if there is no sender or the request does not ask for overlap.
-        let isAlone = request.sender == nil || !preferences.prefersOverlap
+        if isPressing, delay > .hours(48) { penalties += 0.15 }
         return CandidateScore(
-            workingHours: working / count, preferredWindow: preferred / count,
-            senderOverlap: isAlone || request.isSenderWorking(sender) ? 1 : 0, coverage: Double(validCount) / count,
-            priority: request.message.priority.share, delay: promptness(instant),
-            day: recipients.first.map(CandidateScore.dayShare) ?? 0, penalties: penalties / count)
-    }
-
-    /// 1 at the beginning of the search window, 0 at its end.
-    private func promptness(_ instant: Instant) -> Double {
-        let length = (search.windowEnd - search.windowStart).milliseconds
-        guard length > 0 else { return 1 }
-        return 1 - min(max(Double((instant - search.windowStart).milliseconds) / Double(length), 0), 1)
+            workingHours: working, preferredWindow: preferred, senderOverlap: overlaps ? working : 0,
+            coverage: Double(validCount) / count, priority: request.message.priority.share, delay: promptness,
+            day: recipients.first.map(CandidateScore.dayShare) ?? 0, penalties: penalties)
     }
 }
 
@@ -143,8 +135,8 @@ extension SendTimeRequest {
         !holidays.isEmpty && holidays.contains(moment.dateTime.date.description)
     }
 
-    func isSenderWorking(_ moment: LocalMoment?) -> Bool {
-        guard let sender, let moment else { return false }
+    fileprivate func isSenderWorkingOrAbsent(_ moment: LocalMoment?) -> Bool {
+        guard let sender, let moment else { return true }
         return sender.workingHours.contains(moment)
     }
 }

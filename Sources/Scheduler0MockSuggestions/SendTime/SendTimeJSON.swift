@@ -5,16 +5,20 @@ package import WireJSON
 ///
 /// The function is pure, so the same request and reference time give the same result.
 ///
-/// Read in source: server-behaviour 10.5 (`POST /ai/suggestions/time`).
+/// Observed: server-behaviour 10.5 (`POST /ai/suggestions/time`).
 ///
 /// - Parameters:
 ///   - body: the request as it was sent.
 ///   - now: the reference time of a request that has none.
 ///   - requestID: the `request_id` of the response (`req_` and a ksuid).
+///   - isStrict: whether to read the window at a JSON pointer as the real server does. See `TimeWindowReader`.
 /// - Returns: the `data` of the response, even if no time is suitable, or what is wrong with the request.
-package func suggestSendTimes(_ body: JSON, now: Instant, requestID: String) -> Result<JSON, SendTimeProblem> {
+package func suggestSendTimes(
+    _ body: JSON, now: Instant, requestID: String, isStrict: @escaping (String) -> Bool = { _ in false }
+) -> Result<JSON, SendTimeProblem> {
     let request: SendTimeRequest
-    do { request = try SendTimeRequest(body) } catch { return .failure(SendTimeProblem(error)) }
+    let windows = TimeWindowReader(isStrict: isStrict)
+    do { request = try SendTimeRequest(body, windows: windows) } catch { return .failure(SendTimeProblem(error)) }
     do {
         let search = try SendTimeSearch(request, now: now)
         let found = try search.run()
@@ -24,8 +28,8 @@ package func suggestSendTimes(_ body: JSON, now: Instant, requestID: String) -> 
     }
 }
 
-/// Serialises a search result with the real server's keys, in the same order. The search window is in UTC, and each
-/// person's times are in their own zone.
+/// Serialises a search result with the real server's keys, in the same order. Each person's times are in their own
+/// zone, and the others in UTC.
 struct SendTimeWriter {
     private let search: SendTimeSearch
     private let request: SendTimeRequest
@@ -38,22 +42,25 @@ struct SendTimeWriter {
     }
 
     func json(_ found: SendTimeSearch.Found, requestID: String) -> JSON {
-        let now = SendTimeEvaluator(search).evaluate(search.referenceTime)
-        let immediate = isUrgent ? [suggestion(now, rank: 1, isImmediate: true)] : []
+        let evaluator = SendTimeEvaluator(search)
+        let immediate =
+            isUrgent ? [suggestion(evaluator.evaluate(search.referenceTime), rank: 1, isImmediate: true)] : []
         let suggestions = found.suggestions.enumerated().map {
             suggestion($0.element, rank: $0.offset + immediate.count + 1)
         }
         let options = request.options
         var members: JSONObject = [
             "request_id": .string(requestID),
-            "reference_time": .string(options.referenceTime ?? search.referenceTime.rfc3339()),
+            "reference_time": .string(options.referenceTime ?? search.referenceTime.wholeSeconds.rfc3339()),
             "policy": ["id": "default_send_time", "version": "1.0.0"],
             "engine": ["version": "1.0.0", "timezone_database_version": "system"],
             "suggestions": .array(immediate + suggestions), "search": summary(found),
         ]
-        if options.summarizesRejections { members.append("rejected_summary", rejectedSummary(found)) }
-        if found.suggestions.isEmpty, !isUrgent { members.append("no_suggestion", noSuggestion(found)) }
-        if options.evaluatesSendNow { members.append("send_now", sendNow(now)) }
+        if options.summarizesRejections, !found.rejections.isEmpty {
+            members.append("rejected_summary", rejectedSummary(found))
+        }
+        if found.suggestions.isEmpty, !isUrgent { members.append("no_suggestion", Self.noSuggestion) }
+        if options.evaluatesSendNow { members.append("send_now", sendNow(evaluator.evaluate(search.soonest))) }
         members.append("warnings", .array(warnings()))
         if let metadata = request.metadata { members.append("metadata", metadata) }
         return .object(members)
@@ -64,7 +71,7 @@ struct SendTimeWriter {
     private func suggestion(_ evaluation: SendTimeEvaluation, rank: Int, isImmediate: Bool = false) -> JSON {
         var members: JSONObject = [
             "id": .string("sts_\(zeroPadded(rank))"),
-            "send_at": .string(evaluation.sender?.text ?? evaluation.instant.rfc3339()),
+            "send_at": .string(evaluation.instant.wholeSeconds.rfc3339()),
             "label": .string(isImmediate ? "Send now" : label(evaluation)),
             "score": decimal(isImmediate ? 1 : Double(evaluation.score.hundredths) / 100),
             "rank": .int(Int64(rank)),
@@ -75,13 +82,15 @@ struct SendTimeWriter {
         }
         members.append("recipient_local_times", recipientTimes(evaluation))
         members.append("coverage", coverage(evaluation))
-        if request.options.explainsScores { members.append("score_breakdown", breakdown(evaluation.score)) }
+        if request.options.explainsScores {
+            members.append("score_breakdown", breakdown(evaluation.score, isImmediate: isImmediate))
+        }
         let flags = isImmediate ? ["IMMEDIATE_SEND_RECOMMENDED", "URGENT_MESSAGE"] : flags(evaluation)
         if !flags.isEmpty { members.append("flags", .array(flags.map(JSON.string))) }
         return .object(members)
     }
 
-    private static let urgentReason = "The message is urgent and should be sent immediately."
+    private static let urgentReason = "Urgent message: immediate delivery is recommended."
 
     /// "Today morning", "Monday evening", by the clock of the first recipient.
     private func label(_ evaluation: SendTimeEvaluation) -> String {
@@ -101,30 +110,33 @@ struct SendTimeWriter {
         }
     }
 
-    /// One sentence: who is at work, who prefers the time, whether the sender is there.
+    /// The real server always begins with the working hours, even for a time outside them.
     private func reason(_ evaluation: SendTimeEvaluation) -> String {
-        let working = zip(request.recipients, evaluation.recipients).count { $0.workingHours.contains($1) }
-        let total = request.recipients.count
-        var parts = ["Within working hours for \(working == total ? "all" : "\(working) of \(total)") recipients"]
-        if evaluation.recipients.contains(where: request.preferences.prefers) { parts.append("in a preferred window") }
-        if working > 0, request.isSenderWorking(evaluation.sender) { parts.append("while the sender is working") }
-        return parts.joined(separator: ", ") + "."
+        let name = request.recipients.first?.displayName ?? "the recipient"
+        var text = "This falls within \(name)'s working hours."
+        if evaluation.score.preferredWindow > 0 { text += " It matches a preferred recipient window." }
+        if evaluation.score.senderOverlap > 0 { text += " It also overlaps with the sender's working hours." }
+        if isWorkdayStart(evaluation) { text += " It is near the start of the recipient's working day." }
+        return text
     }
 
     private func recipientTimes(_ evaluation: SendTimeEvaluation) -> JSON {
-        .array(
-            zip(request.recipients, evaluation.recipients).map { party, moment in
-                .object(JSONObject([(key: "recipient_id", value: .string(party.id))] + local(party, moment).members))
-            })
+        .array(zip(request.recipients, evaluation.recipients).map(recipientTime))
+    }
+
+    private func recipientTime(_ party: SendTimeRequest.Party, _ moment: LocalMoment) -> JSON {
+        var members = JSONObject([(key: "recipient_id", value: .string(party.id))] + local(party, moment).members)
+        members.append("within_working_hours", .bool(party.workingHours.contains(moment)))
+        members.append("within_quiet_hours", .bool(party.quietHours?.contains(moment) ?? false))
+        members.append("is_weekend", .bool(moment.isWeekend))
+        members.append("is_holiday", .bool(request.isHoliday(moment)))
+        return .object(members)
     }
 
     private func local(_ party: SendTimeRequest.Party, _ moment: LocalMoment) -> JSONObject {
         [
-            "datetime": .string(moment.text), "timezone": .string(party.zone.identifier),
+            "datetime": .string(moment.text), "timezone": .string(party.timezone),
             "day": .string(moment.dayCode), "time": .string(moment.clock),
-            "within_working_hours": .bool(party.workingHours.contains(moment)),
-            "within_quiet_hours": .bool(party.quietHours?.contains(moment) ?? false),
-            "is_weekend": .bool(moment.isWeekend), "is_holiday": .bool(request.isHoliday(moment)),
         ]
     }
 
@@ -136,33 +148,31 @@ struct SendTimeWriter {
         ]
     }
 
-    private func breakdown(_ score: CandidateScore) -> JSON {
-        .object(
-            JSONObject(
-                score.weighted.map { (key: $0.key, value: decimal($0.value)) }
-                    + [(key: "penalties", value: decimal(score.penalties))]))
+    private func breakdown(_ score: CandidateScore, isImmediate: Bool) -> JSON {
+        var parts = score.weighted.filter { !isImmediate || $0.key == "message_priority" }
+        parts.append((key: "penalties", value: isImmediate ? 0 : score.penalties))
+        parts.sort { $0.key < $1.key }
+        return .object(JSONObject(parts.map { (key: $0.key, value: decimal($0.value)) }))
     }
 
     private func flags(_ evaluation: SendTimeEvaluation) -> [String] {
-        let pairs = zip(request.recipients, evaluation.recipients)
         var flags: [String] = []
-        if pairs.contains(where: { ($0.workingHours.minutesSinceStart($1) ?? 60) < 60 }) {
-            flags.append("RECIPIENT_WORKDAY_START")
-        }
-        if request.isSenderWorking(evaluation.sender), pairs.contains(where: { $0.workingHours.contains($1) }) {
-            flags.append("SENDER_RECIPIENT_OVERLAP")
-        }
-        if evaluation.recipients.contains(where: request.preferences.prefers) {
-            flags.append("PREFERRED_RECIPIENT_WINDOW")
-        }
+        if isWorkdayStart(evaluation) { flags.append("RECIPIENT_WORKDAY_START") }
+        if evaluation.score.senderOverlap > 0 { flags.append("SENDER_RECIPIENT_OVERLAP") }
+        if evaluation.score.preferredWindow > 0 { flags.append("PREFERRED_RECIPIENT_WINDOW") }
         return flags
+    }
+
+    private func isWorkdayStart(_ evaluation: SendTimeEvaluation) -> Bool {
+        zip(request.recipients, evaluation.recipients).contains { $0.workingHours.minutesSinceStart($1) ?? .max < 60 }
     }
 
     // MARK: The search as a whole
 
     private func summary(_ found: SendTimeSearch.Found) -> JSON {
         [
-            "window_start": .string(search.windowStart.rfc3339()), "window_end": .string(search.windowEnd.rfc3339()),
+            "window_start": .string(search.windowStart.wholeSeconds.rfc3339()),
+            "window_end": .string(search.windowEnd.wholeSeconds.rfc3339()),
             "candidate_interval_minutes": .int(request.options.intervalMinutes),
             "candidates_generated": .int(Int64(found.generatedCount)),
             "candidates_rejected": .int(Int64(found.rejectedCount)),
@@ -176,45 +186,42 @@ struct SendTimeWriter {
         return .object(JSONObject(counts.map { (key: $0.key.rawValue, value: JSON.int(Int64($0.value))) }))
     }
 
-    private func noSuggestion(_ found: SendTimeSearch.Found) -> JSON {
-        let advice = SendTimeRejection.allCases.filter { found.rejections[$0] != nil }.map(\.advice)
-        let widen = "Widen the search window with search_horizon_days or latest_send_at."
-        return [
-            "code": "NO_VALID_CANDIDATES",
-            "message": "no candidate time satisfies the constraints within the search window",
-            "recommendations": .array((advice + [widen]).map(JSON.string)),
-        ]
-    }
+    private static let noSuggestion: JSON = [
+        "code": "NO_VALID_CANDIDATES", "message": "No candidate satisfied all hard constraints.",
+        "recommendations": [
+            "Extend latest_send_at or search_horizon_days.",
+            "Allow delivery outside working hours (working_hours_only=false).", "Use the best_effort group strategy.",
+        ],
+    ]
 
-    /// Sending now is recommended for an urgent message or a score of at least 0.7. Read in source: server-behaviour
-    /// 10.5, Answer.
+    /// Sending now is recommended if it breaks no constraint, and the message is urgent or the score at least 0.7.
     private func sendNow(_ evaluation: SendTimeEvaluation) -> JSON {
-        let hundredths = isUrgent ? 100 : evaluation.score.hundredths
-        let isRecommended = hundredths >= 70
-        let timing = isRecommended ? "The current time is a good time to send." : "A better time to send is coming up."
-        let reason = isUrgent ? Self.urgentReason : timing
+        let isAllowed = evaluation.rejections.isEmpty
+        let hundredths = isAllowed ? evaluation.score.hundredths : 0
+        let isRecommended = isAllowed && (isUrgent || hundredths >= 70)
+        let quality = isRecommended ? "is suitable for all gating recipients" : "is acceptable but not ideal"
+        let verdict = isAllowed ? quality : "violates a hard constraint for at least one recipient"
         return [
             "recommended": .bool(isRecommended), "score": decimal(Double(hundredths) / 100),
-            "reason": .string(reason), "recipient_local_times": recipientTimes(evaluation),
+            "reason": .string("The current time \(verdict)."), "recipient_local_times": recipientTimes(evaluation),
         ]
     }
 
-    /// Returns a warning for each person with default working hours, and one if holidays are to be avoided but none are
-    /// listed.
+    /// Warns if holidays are to be avoided but none are listed, and of each person without working hours.
     private func warnings() -> [JSON] {
-        let people = [request.sender].compactMap(\.self) + request.recipients
-        var warnings: [JSON] = people.filter(\.hasDefaultHours).map { party in
-            [
-                "code": "RECIPIENT_WORKING_HOURS_DEFAULTED",
-                "message": .string("\(party.id) has no working hours; Monday to Friday, 09:00 to 17:00, was used"),
-                "participant_id": .string(party.id),
-            ]
-        }
+        var warnings: [JSON] = []
         if request.constraints.avoidsHolidays, request.holidays.isEmpty {
             warnings.append([
                 "code": "HOLIDAY_POLICY_UNAVAILABLE",
-                "message": "holidays cannot be avoided: holiday_policy has no dates",
+                "message":
+                    "avoid_holidays was requested, but no holiday dates were supplied; holiday filtering was skipped",
             ])
+        }
+        for party in [request.sender].compactMap(\.self) + request.recipients where party.hasDefaultHours {
+            var warning: JSONObject = ["code": "RECIPIENT_WORKING_HOURS_DEFAULTED"]
+            if let id = party.givenID { warning.append("participant_id", .string(id)) }
+            warning.append("message", "Default working hours of 09:00-17:00 (Mon-Fri) were used.")
+            warnings.append(.object(warning))
         }
         return warnings
     }
@@ -222,19 +229,3 @@ struct SendTimeWriter {
 
 /// Rounds to two decimal places.
 private func decimal(_ value: Double) -> JSON { .double((value * 100).rounded() / 100) }
-
-extension SendTimeRejection {
-    /// The recommendation to give when no time is suitable and this rejection occurred.
-    fileprivate var advice: String {
-        switch self {
-        case .belowMinimumDelay: "Lower minimum_delay_seconds."
-        case .recipientOutsideWorkingHours: "Set working_hours_only to false, or widen the recipients' working hours."
-        case .recipientQuietHours: "Set respect_quiet_hours to false, or shorten the recipients' quiet hours."
-        case .senderQuietHours: "Set respect_quiet_hours to false, or shorten the sender's quiet hours."
-        case .weekend: "Set avoid_weekends to false."
-        case .holiday: "Set avoid_holidays to false."
-        case .calendarBusy: "Set require_calendar_free to false, or search a longer window."
-        case .insufficientRecipientCoverage: "Choose a group_policy that asks for fewer recipients."
-        }
-    }
-}

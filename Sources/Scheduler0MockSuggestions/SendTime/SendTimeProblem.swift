@@ -2,7 +2,7 @@ package import WireJSON
 
 /// An error response to a request for send times.
 ///
-/// Read in source: server-behaviour 10.5, Refusals, in this order.
+/// Read in source: server-behaviour 10.5, Validation errors, in this order.
 package struct SendTimeProblem: Error, Hashable, Sendable {
     package let status: Int
     package let message: String
@@ -62,23 +62,37 @@ package struct SendTimeProblem: Error, Hashable, Sendable {
     /// Reports a field of the wrong type in the wording of Go's JSON decoder.
     init(_ mismatch: FieldMismatch) {
         status = 422
-        message = mismatch.goWords(structName: "SendTimeRequest")
+        message = mismatch.goMessage
         data = .string(message)
     }
 }
 
 extension FieldMismatch {
-    /// `json: cannot unmarshal string into Go struct field T.options.suggestion_count of type int`.
-    fileprivate func goWords(structName: String) -> String {
+    /// `json: cannot unmarshal string into Go struct field SendTimeOptions.options.suggestion_count of type int`.
+    fileprivate var goMessage: String {
         let kinds = ["integer": "number", "boolean": "bool"]
-        let types = [
-            "a string": "string", "a boolean": "bool", "an integer": "int", "a number": "float64", "an array": "slice",
-            "an object": "struct",
-        ]
         let start = "json: cannot unmarshal \(kinds[found] ?? found) into Go"
-        if field.isEmpty { return "\(start) value of type \(structName)" }
         // Go omits array indices from the path.
-        let path = field.split(separator: ".").map { $0.prefix { $0 != "[" } }.joined(separator: ".")
-        return "\(start) struct field \(structName).\(path) of type \(types[expected] ?? expected)"
+        let path = field.split(separator: ".").map { $0.prefix { $0 != "[" } }
+        guard let key = path.last else { return "\(start) value of type models.SendTimeRequest" }
+        let owner = Self.goStruct(path.dropLast().last ?? "request")
+        return "\(start) struct field \(owner).\(path.joined(separator: ".")) of type \(goType(key))"
+    }
+
+    private func goType(_ key: Substring) -> String {
+        switch expected {
+        case "a string": "string"
+        case "a boolean": "bool"
+        case "an integer": "int"
+        case "a number": "float64"
+        case "an array": key == "days" || key == "dates" ? "[]string" : "[]models.\(Self.goStruct(key))"
+        default: key == "metadata" ? "map[string]interface {}" : "models.\(Self.goStruct(key))"
+        }
+    }
+
+    /// Observed for recipients, the message and the options. The other names follow their pattern.
+    private static func goStruct(_ key: Substring) -> String {
+        if key == "sender" || key == "recipients" { return "SendTimeParticipant" }
+        return "SendTime" + key.split(separator: "_").map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
     }
 }

@@ -18,31 +18,32 @@ struct SendTimeRequest {
     let availability: [Availability]
     let metadata: JSON?
 
-    init(_ body: JSON) throws(FieldMismatch) {
+    init(_ body: JSON, windows: TimeWindowReader) throws(FieldMismatch) {
         let fields = try FieldReader(body, path: "")
-        sender = try fields.reader("sender").map { party throws(FieldMismatch) in try Party(party, standardID: "sender")
+        sender = try fields.reader("sender").map { party throws(FieldMismatch) in
+            try Party(party, standardID: "sender", windows)
         }
         recipients = try fields.readers("recipients").enumerated().map { party throws(FieldMismatch) in
-            try Party(party.element, standardID: "recipient_\(party.offset)")
+            try Party(party.element, standardID: "recipient_\(party.offset)", windows)
         }
         message = try Message(fields.group("message"))
         constraints = try Constraints(fields.group("constraints"))
-        preferences = try Preferences(fields.group("preferences"))
+        preferences = try Preferences(fields.group("preferences"), windows)
         groupPolicy = try GroupPolicy(fields.group("group_policy"))
         options = try Options(fields.group("options"))
         holidays = Set(try fields.group("holiday_policy").strings("dates"))
         availability = try fields.readers("availability").map { entry throws(FieldMismatch) in
             try Availability(entry)
         }
-        metadata = try fields.reader("metadata").map { .object($0.object) }
+        metadata = try fields.reader("metadata").flatMap { $0.object.isEmpty ? .none : .some(.object($0.object)) }
     }
 
     /// The sender or a recipient, with their working hours and quiet hours.
     struct Party {
         /// The ID from the request. By default it is `sender`, or numbered by position: `recipient_0`.
         let id: String
-        /// The ID, or else the display name, for error messages. It is nil if the request gives neither.
-        let givenName: String?
+        let givenID: String?
+        let displayName: String?
         let timezone: String
         let hasKnownZone: Bool
         /// UTC where `timezone` names no zone.
@@ -52,19 +53,19 @@ struct SendTimeRequest {
         let hasDefaultHours: Bool
         let quietHours: TimeWindow?
 
-        init(_ fields: FieldReader, standardID: String) throws(FieldMismatch) {
-            let names = [try fields.string("id") ?? "", try fields.string("display_name") ?? ""]
-            id = names[0].isEmpty ? standardID : names[0]
-            givenName = names.first { !$0.isEmpty }
+        init(_ fields: FieldReader, standardID: String, _ windows: TimeWindowReader) throws(FieldMismatch) {
+            givenID = try fields.string("id").flatMap { $0.isEmpty ? nil : $0 }
+            displayName = try fields.string("display_name").flatMap { $0.isEmpty ? nil : $0 }
+            id = givenID ?? standardID
             timezone = try fields.string("timezone") ?? ""
             let known = Zone(identifier: timezone)
             hasKnownZone = known != nil
             zone = known ?? .utc
             isPrimary = try fields.string("role") == "primary"
-            let hours = try TimeWindow(fields.reader("working_hours"), standardDays: TimeWindow.officeHours.weekdays)
+            let hours = try windows.workingHours(fields.reader("working_hours"))
             workingHours = hours ?? .officeHours
             hasDefaultHours = hours == nil
-            quietHours = try TimeWindow(fields.reader("quiet_hours"))
+            quietHours = try windows.window(fields.reader("quiet_hours"))
         }
     }
 
@@ -74,7 +75,7 @@ struct SendTimeRequest {
 
         init(_ fields: FieldReader) throws(FieldMismatch) {
             textBytes = try fields.string("text")?.utf8.count ?? 0
-            priority = Priority(rawValue: try fields.string("priority") ?? "") ?? .normal
+            priority = Priority(rawValue: try fields.string("priority")?.lowercased() ?? "") ?? .normal
         }
     }
 
@@ -83,6 +84,9 @@ struct SendTimeRequest {
     }
 
     struct Constraints {
+        /// About 292 years, which is Go's longest duration.
+        private static let longestDelaySeconds = Int64.max / 1_000_000_000
+
         /// RFC 3339, not yet checked.
         let earliest: String?
         let latest: String?
@@ -96,7 +100,8 @@ struct SendTimeRequest {
         init(_ fields: FieldReader) throws(FieldMismatch) {
             earliest = try fields.string("earliest_send_at")
             latest = try fields.string("latest_send_at")
-            minimumDelay = .seconds(try fields.integer("minimum_delay_seconds") ?? 0)
+            let delay = try fields.integer("minimum_delay_seconds") ?? 0
+            minimumDelay = .seconds(min(max(delay, -Self.longestDelaySeconds), Self.longestDelaySeconds))
             worksOnly = try fields.bool("working_hours_only") ?? false
             avoidsWeekends = try fields.bool("avoid_weekends") ?? true
             avoidsHolidays = try fields.bool("avoid_holidays") ?? false
@@ -111,9 +116,9 @@ struct SendTimeRequest {
         let avoidedWindows: [TimeWindow]
         let prefersOverlap: Bool
 
-        init(_ fields: FieldReader) throws(FieldMismatch) {
-            preferredWindows = try TimeWindow.list(fields.readers("preferred_recipient_windows"))
-            avoidedWindows = try TimeWindow.list(fields.readers("avoid_recipient_windows"))
+        init(_ fields: FieldReader, _ windows: TimeWindowReader) throws(FieldMismatch) {
+            preferredWindows = try windows.list(fields.readers("preferred_recipient_windows"))
+            avoidedWindows = try windows.list(fields.readers("avoid_recipient_windows"))
             prefersOverlap = try fields.bool("prefer_sender_recipient_overlap") ?? true
         }
     }

@@ -2,16 +2,18 @@ internal import CivilTime
 
 /// A validated search, which determines the search window and chooses the best times in it.
 ///
-/// Read in source: server-behaviour 10.5, Refusals and Search.
+/// Observed: server-behaviour 10.5, Validation errors and Search.
 struct SendTimeSearch {
     let request: SendTimeRequest
     /// The "now" of the search.
     let referenceTime: Instant
+    /// The length of `search_horizon_days`.
+    let horizon: Span
     let windowStart: Instant
-    /// The inclusive end of the window.
+    /// The inclusive end of the window. It may be before the start.
     let windowEnd: Instant
 
-    /// Validates the request in the order of the Refusals table cited above, and throws the first error.
+    /// Validates the request in the order of the table cited above, and throws the first error.
     init(_ request: SendTimeRequest, now: Instant) throws(SendTimeProblem) {
         try Self.checkPeople(request)
         let options = request.options
@@ -29,17 +31,22 @@ struct SendTimeSearch {
         }
         self.request = request
         referenceTime = reference
-        windowStart = max(reference, earliest ?? reference)
+        let delayed = reference + request.constraints.minimumDelay
+        windowStart = max(delayed, earliest ?? delayed)
         // The 30-day cap applies to `search_horizon_days` but not to `latest_send_at`.
-        windowEnd = latest ?? windowStart + .days(min(options.horizonDays, 30))
+        horizon = .days(min(options.horizonDays, 30))
+        windowEnd = latest ?? reference + horizon
     }
+
+    /// The first time at which the message may be sent. Only a negative delay starts the window before that.
+    var soonest: Instant { max(windowStart, referenceTime) }
 
     private static func checkPeople(_ request: SendTimeRequest) throws(SendTimeProblem) {
         guard !request.recipients.isEmpty else { throw .missingRecipients }
         guard request.recipients.count <= 100 else { throw .tooManyRecipients }
         if let sender = request.sender, !sender.timezone.isEmpty, !sender.hasKnownZone { throw .senderTimezone }
         for (place, recipient) in request.recipients.enumerated() where !recipient.hasKnownZone {
-            let name = recipient.givenName ?? "recipients[\(place)]"
+            let name = recipient.givenID ?? recipient.displayName ?? "recipients[\(place)]"
             if recipient.timezone.isEmpty { throw .missingTimezone(place, name) }
             throw .invalidTimezone(place, name)
         }
@@ -57,7 +64,7 @@ struct SendTimeSearch {
     // MARK: Search
 
     struct Found {
-        /// The best first; at most as many as asked for.
+        /// At most as many as asked for, in the order of `choose`.
         var suggestions: [SendTimeEvaluation] = []
         var generatedCount = 0
         var rejectedCount = 0
@@ -79,9 +86,12 @@ struct SendTimeSearch {
     func run() throws(SendTimeProblem) -> Found {
         let evaluator = SendTimeEvaluator(self)
         let step = Span.minutes(request.options.intervalMinutes).milliseconds
-        let first = -(-windowStart.milliseconds).flooredQuotient(by: step)
+        func firstStep(from start: Instant) -> Int64 { -(-start.milliseconds).flooredQuotient(by: step) }
+        let first = firstStep(from: soonest)
         let last = windowEnd.milliseconds.flooredQuotient(by: step)
         var found = Found()
+        let past = Int(min(first, last + 1) - firstStep(from: windowStart))
+        if past > 0 { found = Found(generatedCount: past, rejectedCount: past, rejections: [.belowMinimumDelay: past]) }
         guard first <= last else { return found }
         guard (last - first) * Int64(request.recipients.count) < Self.maximumEvaluations else {
             throw .searchTooLarge(candidates: last - first + 1)
@@ -105,8 +115,8 @@ struct SendTimeSearch {
     private static let maximumEvaluations: Int64 = 2_000_000
 
     /// Picks the suggestions from `candidates`, which are sorted best first. With `diversify_suggestions`, one that is
-    /// too close to a better one is used only if there are not enough others. An urgent message needs one fewer,
-    /// because its first suggestion is to send now.
+    /// too close to a better one is used only if there are not enough others, and comes after them. An urgent message
+    /// needs one fewer, because its first suggestion is to send now.
     private func choose(_ candidates: [Candidate]) -> [Candidate] {
         let count = Int(request.options.suggestionCount) - (request.message.priority == .urgent ? 1 : 0)
         guard request.options.diversifies else { return Array(candidates.prefix(count)) }
@@ -120,7 +130,7 @@ struct SendTimeSearch {
                 chosen.append(candidate)
             }
         }
-        return (chosen + passedOver.prefix(count - chosen.count)).sorted(by: Candidate.isBetter)
+        return chosen + passedOver.prefix(count - chosen.count)
     }
 
     private func isNear(_ one: Instant, _ other: Instant) -> Bool {

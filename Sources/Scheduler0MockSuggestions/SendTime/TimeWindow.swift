@@ -1,8 +1,8 @@
 /// A daily time window on certain weekdays. If its end is before its start, it continues past midnight.
-struct TimeWindow {
+struct TimeWindow: Equatable {
     /// Minutes since midnight, 0 to 1439.
     let startMinute: Int
-    /// Minutes since midnight, 1 to 1440; the window ends right before it.
+    /// Minutes since midnight, 0 to 1440; the window ends right before it.
     let endMinute: Int
     /// The days on which the window starts, as a bit mask. Bit 0 is Sunday.
     let weekdays: UInt8
@@ -10,12 +10,7 @@ struct TimeWindow {
     static let everyDay: UInt8 = 0b111_1111
     /// Documented default: 09:00 to 17:00, Monday to Friday.
     static let officeHours = TimeWindow(startMinute: 540, endMinute: 1020, weekdays: 0b011_1110)
-
-    private init(startMinute: Int, endMinute: Int, weekdays: UInt8) {
-        self.startMinute = startMinute
-        self.endMinute = endMinute
-        self.weekdays = weekdays
-    }
+    static let never = TimeWindow(startMinute: 0, endMinute: 0, weekdays: 0)
 
     var isOvernight: Bool { endMinute < startMinute }
 
@@ -39,28 +34,12 @@ struct TimeWindow {
         return minutesSinceStart(moment).map { length - $0 }
     }
 
-    /// Whether the moment is less than `minutes` before the window's start or after its end.
+    /// Whether the moment is at most `minutes` from the window's start or end, on either side.
     func isNearEdge(_ moment: LocalMoment, minutes: Int) -> Bool {
-        let toStart = (startMinute - moment.minuteOfDay + 1440) % 1440
-        let fromEnd = (moment.minuteOfDay - endMinute + 2880) % 1440
-        return toStart > 0 && toStart < minutes || fromEnd < minutes
-    }
-
-    /// Parses `{start, end, days?}`. Returns nil if the window is absent or invalid, because only a wrong JSON type is
-    /// an error. Read in source: server-behaviour 10.5, Refusals.
-    init?(_ fields: FieldReader?, standardDays: UInt8 = everyDay) throws(FieldMismatch) {
-        guard let fields else { return nil }
-        let start = TimeOfDay(try fields.string("start") ?? "")
-        let end = TimeOfDay(try fields.string("end") ?? "")
-        let days = try fields.strings("days").compactMap(LocalMoment.weekday(named:))
-        guard let start, let end, start.hour < 24, start != end else { return nil }
-        startMinute = start.minutes
-        endMinute = end.minutes
-        weekdays = days.isEmpty ? standardDays : days.reduce(0) { $0 | 1 << UInt8($1) }
-    }
-
-    static func list(_ readers: [FieldReader]) throws(FieldMismatch) -> [TimeWindow] {
-        try readers.map { fields throws(FieldMismatch) in try TimeWindow(fields) }.compactMap(\.self)
+        [startMinute, endMinute].contains { edge in
+            let distance = abs(edge - moment.minuteOfDay)
+            return min(distance, 1440 - distance) <= minutes
+        }
     }
 
     private func isOn(_ weekday: Int) -> Bool { weekdays & (1 << UInt8(weekday)) != 0 }
