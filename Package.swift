@@ -144,7 +144,7 @@ let package = Package(
             dependencies: [
                 "CivilTime", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CScheduler0Library",
                 "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0Client", "Scheduler0MockSecrets",
-                "Sockets",
+                "Scheduler0API", "Sockets",
                 "SweepPlanner", "Scheduler0MockUserInput", "WireJSON", argumentParser, asn1, crypto, logging, x509,
             ],
             swiftSettings: strict),

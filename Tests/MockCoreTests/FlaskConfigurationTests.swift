@@ -85,6 +85,7 @@ import WireJSON
     @Test(
         arguments: [
             ([:], ["misfireGraceTime": 9], 9, 0), ([:], ["misfireGraceTime": 1], 1, 0), ([:], [:], .null, 1),
+            ([:], ["max_instances": 3], .null, 1), ([:], ["misfire_grace_time": .null], .null, 0),
             (["max_instances": 2], [:], 1, 0), (["timezone": "UTC"], [:], 1, 0), (["func": .null], [:], 1, 0),
             (["misfireGraceTime": .null], ["misfireGraceTime": 9], .null, 0),
             (["state": "taken"], ["misfireGraceTime": 9], .null, 0),

@@ -8,6 +8,8 @@ from urllib.parse import parse_qsl, urlsplit
 import pytest
 from support.cluster_stand_in import KEY, Response, envelope, gateway, run
 
+from scheduler0_mock import Server
+
 TEXT = {"Content-Type": "text/plain"}
 
 
@@ -110,3 +112,38 @@ def test_an_unreachable_server_is_described_in_words():
 def test_url_names_the_server_of_export(scheduler0_mock, cli):
     login = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
     assert json.loads(cli("export", "--url", scheduler0_mock.url, *login).stdout)["projects"][0]["id"] == 123
+
+
+ODD_JOBS = [
+    {"retryMax": -1}, {"retryMax": 99}, {"timezone": "Local"}, {"spec": ""}, {"spec": "soon"}, {"status": "paused"},
+    {"spec": "30 7 * * MON-FRI"}, {"data": "a\0b"}, {"data": "x" * 5000}, {"endDate": "9999-12-31T23:59:59-05:00"},
+    {"startDate": "2030-01-01T00:00:00Z", "endDate": "2029-01-01T00:00:00Z"},
+]
+
+
+@pytest.mark.parametrize("profile", ["documented", "server"])
+def test_any_stored_job_loads_and_can_be_paused_and_saved(profile, cli, tmp_path):
+    usual = {"spec": "0 0 9 * * *", "executorId": 7}
+    rows = [job(number, **usual | fields) for number, fields in enumerate(ODD_JOBS, 1)]
+    executors = [{"id": 7, "type": "webhook_url"}]
+    exported = export(
+        lambda request: envelope(200, page("jobs", rows, request)),
+        executors=lambda request: envelope(200, page("executors", executors, request)))
+    assert exported.stderr.count("so that it can be stored") == 3
+    (tmp_path / "seed.json").write_text(exported.stdout)
+    with Server(seed_file=tmp_path / "seed.json", profile=profile, clock="frozen") as server:
+        world = server.world()
+        world.call("PUT", "sinks/executor-7", {"answers": [{"status": 500}]})
+        world.call("PUT", "jobs/2", {"status": "inactive"})
+        world.advance(days=1)
+        assert world.call("GET", "jobs")["jobs"][4]["blockedBy"] == "its spec is invalid"
+        for row in rows:
+            world.call("PUT", f"jobs/{row['id']}", {"status": "inactive"})
+        world.settings(flask_timezone="Asia/Tokyo")
+        state = world.state()
+        assert [each["status"] for each in state["jobs"]] == ["inactive"] * len(rows)
+        assert state["jobs"][0]["retryMax"] == -1
+        world.load(state)
+        assert world.state() == state
+        assert cli("save", "bug.json", "--url", server.url).stderr == ""
+    assert "the job is loaded, and runs in UTC" in server.log

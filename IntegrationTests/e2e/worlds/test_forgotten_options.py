@@ -108,11 +108,10 @@ def test_a_held_spec_points_to_the_profile_and_blocks_no_setting(tmp_path, cli):
     with Server(**options) as server:
         world = server.world()
         assert "needs another --profile" in cli("jobs", "--url", world.url).stdout
-        warning = cli("save", "recording.json", "--url", world.url).stderr
-        assert "--profile" in warning and "reset" not in warning
         world.settings(flask_timezone="Asia/Tokyo")
         world.settings(profile="server")
         assert world.advance(days=1).succeeded == 1
+        assert cli("save", "recording.json", "--url", world.url).stderr == ""
         assert requests.put(f"{world.url}/__admin/settings", json={"profile": "documented"}).status_code == 409
 
 
@@ -123,3 +122,52 @@ def test_a_profile_file_that_loses_is_named(tmp_path):
     with Server(database=tmp_path / "dev.db", profile_file=tmp_path / "profile.json") as server:
         assert server.world().call("GET", "settings")["profile"] == "documented"
     assert "the setting profile from --profile-file" in server.log
+
+
+def test_a_held_job_can_be_paused_and_loaded_and_runs_later(tmp_path):
+    options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
+    with Server(**options) as server:
+        server.world().call("POST", "jobs", {"spec": "30 7 * * MON-FRI", "startDate": "2026-01-01T07:30:00Z"})
+    with Server(profile="server", **options) as server:
+        world, copy = server.world(), server.world("copy")
+        for status in ["inactive", "active"]:
+            world.call("PUT", "jobs/1", {"status": status, "data": "changed"})
+            assert world.state()["jobs"][0]["status"] == status
+        copy.load(world.state())
+        for each in [world, copy]:
+            assert each.advance(days=1).fired == 0
+            each.settings(profile="documented")
+            assert each.advance(days=1).succeeded == 1
+
+
+def test_a_state_loads_with_the_invalid_spec_of_a_deleted_job(scheduler0_mock):
+    scheduler0_mock.load({"jobs": [{"spec": "30 7 * * MON-FRI", "dateDeleted": "-1d"}]})
+    scheduler0_mock.settings(profile="server")
+    state = scheduler0_mock.state()
+    scheduler0_mock.load(state)
+    assert scheduler0_mock.state() == state
+
+
+def test_the_jobs_that_a_later_clock_removes_are_named(tmp_path):
+    with Server(database=tmp_path / "dev.db") as server:
+        for number in range(23):
+            job = {"id": f"bill-{number}", "func": "shop:bill", "trigger": "date", "run_date": "2090-01-05"}
+            flask(server.world(), "POST", "/jobs", job)
+    with Server(database=tmp_path / "dev.db", now="2090-02-01") as server:
+        assert server.world().jobs() == []
+    names = ", ".join(f"flask:bill-{number}" for number in range(20))
+    assert f"removed 23 jobs whose last run did not start: {names} and 3 more" in server.log
+
+
+def test_a_seeded_job_gets_only_the_named_defaults_after_a_restart_and_in_a_replay(tmp_path, cli):
+    options = {"database": tmp_path / "dev.db", "now": "2026-01-01", "flask_job_defaults": "max_instances=3"}
+    Server(**options).start().stop()
+    with Server(**options) as server:
+        world = server.world()
+        world.load({"flaskJobs": [{"id": "tea", "func": "tasks:tea", "trigger": {"type": "cron", "hour": 9}}]})
+        flask(world, "POST", "/pause")
+        world.advance(days=1)
+        flask(world, "POST", "/resume")
+        assert len(world.function_calls()) == 1
+        assert requests.get(f"{world.url}/scheduler/jobs/tea").json()["max_instances"] == 3
+        assert cli("save", "bug.json", "--url", world.url).stderr == ""

@@ -10,6 +10,8 @@ final class SharedState {
     var hints: [String] = []
     var seededJobWarnings: [String] = []
     var failedRuns = FailedRuns()
+    /// The IDs of jobs that were removed although their last run did not start.
+    var droppedJobs: [String] = []
     var forwarding: Forwarding?
     var muted = MutedJobs()
 

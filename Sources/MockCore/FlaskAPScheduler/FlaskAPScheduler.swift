@@ -20,8 +20,7 @@ final class FlaskAPScheduler {
     /// The `user:password` that requests must send; empty for no authentication.
     var login = ""
     var settings = FlaskSettings()
-    /// This is false only in the replay of an older recording.
-    var nestedTriggersGetDefaults = true
+    var nestedTriggerDefaults = JSONObject()
     private(set) var state = State.running
     /// Whether the scheduler has ever been shut down. After that, the real one calls functions only for manual runs.
     private(set) var hasStopped = false

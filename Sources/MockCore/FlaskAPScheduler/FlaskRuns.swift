@@ -116,7 +116,7 @@ final class FlaskRuns: JobSource {
         guard api.settings.hasExecutor(run.job.executor) else {
             noteSkipped(
                 run, "removed, because its executor \"\(run.job.executor)\" is not in the setting flaskExecutors")
-            try retire(run)
+            try removeSkipped(run)
             return false
         }
         guard let reason = try reasonToSkip(run) else {
@@ -126,8 +126,13 @@ final class FlaskRuns: JobSource {
         noteSkipped(run, reason)
         let next = following(run.runAt, of: run.job, now: api.engine.clock.latest)
         try schedules.end(run, next: next, lastRun: run.lastRun, lastOutcome: run.lastOutcome)
-        if let next { try planned(next, after: run) } else { try retire(run) }
+        if let next { try planned(next, after: run) } else { try removeSkipped(run) }
         return false
+    }
+
+    private func removeSkipped(_ run: Run<Job>) throws {
+        api.shared.droppedJobs.append(Self.prefix + run.job.id)
+        try retire(run)
     }
 
     private func reasonToSkip(_ run: Run<Job>) throws -> String? {

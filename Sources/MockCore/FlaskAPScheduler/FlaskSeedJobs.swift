@@ -20,20 +20,18 @@ struct FlaskSeedJobs {
             || row.keys.contains(where: apiFields.contains)
     }
 
-    /// Returns the pointers of the rows that fit both forms, if there are job defaults for them. Any other row in the
-    /// stored form is never too late unless it has a grace time, and gets a warning.
+    /// Returns the pointers of the rows that fit both forms. It warns of rows in the stored form that get no grace
+    /// time, because they are never too late.
     func rowsThatGetDefaults(of table: StateTable) throws -> Set<String> {
-        let hasDefaults = api.settings.hasJobDefaults && api.nestedTriggersGetDefaults
+        let hasGraceTime = api.nestedTriggerDefaults.keys.contains("misfireGraceTime")
         var withDefaults: Set<String> = []
         var unlimited: [String] = []
         try eachRow(of: table) { row, pointer in
             // Every row of a saved state has the field `state`.
             guard !Self.isInAPIForm(row), row["misfireGraceTime"] == nil, row["state"] == nil else { return }
-            if hasDefaults, Self.commonFields.isSuperset(of: row.keys) {
-                withDefaults.insert(pointer)
-            } else {
-                unlimited.append(pointer)
-            }
+            let fitsBothForms = Self.commonFields.isSuperset(of: row.keys)
+            if fitsBothForms { withDefaults.insert(pointer) }
+            if !fitsBothForms || !hasGraceTime { unlimited.append(pointer) }
         }
         if let first = unlimited.first {
             warn(

@@ -9,8 +9,6 @@ package struct FlaskSettings: Sendable {
     /// `SCHEDULER_API_PREFIX`.
     package var prefix = defaultPrefix
     private(set) var jobDefaults = FlaskJobDefaults()
-    /// Whether the job defaults were set, even if to the library's own values.
-    private(set) var hasJobDefaults = false
     /// The keys of `SCHEDULER_JOBSTORES`, in their order.
     private var namedJobStores: [String] = []
     /// The keys of `SCHEDULER_EXECUTORS`.
@@ -27,7 +25,7 @@ package struct FlaskSettings: Sendable {
     var json: JSONObject {
         var settings = JSONObject()
         if prefix != Self.defaultPrefix { settings["flaskPrefix"] = .string(prefix) }
-        if hasJobDefaults { settings["flaskJobDefaults"] = jobDefaults.json }
+        if !jobDefaults.named.isEmpty { settings["flaskJobDefaults"] = jobDefaults.json }
         if !namedJobStores.isEmpty { settings["flaskJobStores"] = .array(namedJobStores.map(JSON.string)) }
         if !namedExecutors.isEmpty { settings["flaskExecutors"] = .array(namedExecutors.map(JSON.string)) }
         return settings
@@ -44,7 +42,6 @@ package struct FlaskSettings: Sendable {
         }
         if let given = settings.json["flaskJobDefaults"]?.objectValue {
             jobDefaults = try FlaskJobDefaults(given)
-            hasJobDefaults = !given.isEmpty
         }
         func names(_ setting: String) -> [String]? { settings.json[setting]?.arrayValue?.compactMap(\.stringValue) }
         namedJobStores = names("flaskJobStores") ?? namedJobStores
@@ -56,10 +53,13 @@ package struct FlaskSettings: Sendable {
 struct FlaskJobDefaults: Equatable, Sendable {
     private static let names = ["misfireGraceTime", "maxInstances", "coalesce"]
 
+    /// The defaults that the user gave, even if they are the library's own.
+    private(set) var named = JSONObject()
+
     /// How many seconds late a run may begin, or null for no limit.
-    private(set) var misfireGraceTime: JSON = 1
-    private(set) var maxInstances: JSON = 1
-    private(set) var coalesce = true
+    var misfireGraceTime: JSON { named["misfireGraceTime"] ?? 1 }
+    var maxInstances: JSON { named["maxInstances"] ?? 1 }
+    var coalesce: Bool { named["coalesce"]?.boolValue ?? true }
 
     var json: JSON {
         ["misfireGraceTime": misfireGraceTime, "maxInstances": maxInstances, "coalesce": .bool(coalesce)]
@@ -78,13 +78,13 @@ extension FlaskJobDefaults {
             switch name {
             case "misfireGraceTime", "misfire_grace_time":
                 guard isPositive || value.isNull else { throw wrong("a positive whole number of seconds, or null") }
-                misfireGraceTime = value
+                named["misfireGraceTime"] = value
             case "maxInstances", "max_instances":
                 guard isPositive else { throw wrong("a positive whole number") }
-                maxInstances = value
+                named["maxInstances"] = value
             case "coalesce":
-                guard let flag = value.boolValue else { throw wrong("true or false") }
-                coalesce = flag
+                guard value.boolValue != nil else { throw wrong("true or false") }
+                named["coalesce"] = value
             default: throw .unknown("member", "flaskJobDefaults.\(name)", nearestTo: name, known: Self.names)
             }
         }
@@ -92,6 +92,13 @@ extension FlaskJobDefaults {
 }
 
 extension WorldOptions {
+    /// The job defaults for a seed's job whose trigger is an object.
+    var nestedTriggerDefaults: JSONObject {
+        let defaults = flask.jobDefaults
+        if defaults.named.isEmpty || usesOldRule(.nestedTriggersIgnoreJobDefaults) { return [:] }
+        return usesOldRule(.nestedTriggersGetAllJobDefaults) ? defaults.json.objectValue ?? [:] : defaults.named
+    }
+
     /// The prefix that a world will have once it has loaded its seed.
     package var initialFlaskPrefix: String {
         guard chosenSettings["flaskPrefix"]?.stringValue == nil, case .document(let json, _) = seed else {

@@ -29,12 +29,15 @@ enum OldRule {
     case runsOfOneInstantMerge
     /// A seed's Flask-APScheduler job got no job defaults if its trigger was an object.
     case nestedTriggersIgnoreJobDefaults
+    /// If any job default was set, such a job got the library's values for the others.
+    case nestedTriggersGetAllJobDefaults
     /// A world whose seed had no System account never got one.
     case systemAccountStaysMissing
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
         switch self {
+        case .nestedTriggersGetAllJobDefaults: 5
         case .faultsApplyToPreflights, .examplesIgnoreProfile: 3
         case .controlMeetsJobFaults, .accountsShareOtherJobs, .earlyWebhooksLeaveNoTrace: 2
         case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2

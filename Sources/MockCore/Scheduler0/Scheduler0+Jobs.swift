@@ -26,9 +26,6 @@ extension Scheduler0 {
             (name: $0[0] as String, type: $0[1] as String)
         }
         let isPlanned = schedule?.dueAt != nil && executor?.type != ExecutorType.local.rawValue
-        let isHeld =
-            !isPlanned && job.status == .active && !job.spec.isEmpty
-            && RereadSpecs.needsOtherQuirks(job.spec, than: quirks)
         return JobSummary(
             id: .int(job.id), data: job.data, spec: job.spec,
             words: SpecWords.phrase(job.spec, secondsFirst: quirks.contains(.cronSecondsFirst)),
@@ -36,7 +33,13 @@ extension Scheduler0 {
             reason: isPlanned ? nil : try JobOutlook(job: job, api: self, db: db).reason(),
             last: pastRuns.jobs[job.id]?.last ?? schedule?.last, startDate: job.startDate, endDate: job.endDate,
             retryMax: job.retryMax, projectID: job.projectID, executorID: job.executorID, executor: executor?.name,
-            schedule: schedule, blockedBy: isHeld ? "its spec needs another --profile or quirk" : nil)
+            schedule: schedule, blockedBy: isPlanned ? nil : obstacle(to: job))
+    }
+
+    private func obstacle(to job: StoredJob) -> String? {
+        guard job.status == .active, mustHold(job) else { return nil }
+        let needsQuirks = RereadSpecs.needsOtherQuirks(job.spec, than: quirks)
+        return needsQuirks ? "its spec needs another --profile or quirk" : "its spec is invalid"
     }
 
     /// Creates a job, by default in the world's first project and with its first executor.
@@ -82,12 +85,18 @@ extension Scheduler0 {
         // The API requires `projectId`, but the control API lets the caller omit it.
         body["projectId"] = body["projectId"] ?? .int(job.projectID)
         let call = HTTPRequest(method: "PUT", path: "/api/v1/jobs/\(id)")
-        _ = try route.handler(
-            Request(
-                call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,
-                account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
-                db: db, api: self, body: .success(.object(body)),
-                isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults)))
+        let request = Request(
+            call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,
+            account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
+            db: db, api: self, body: .success(.object(body)),
+            isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults))
+        do { _ = try route.handler(request) } catch let problem as Problem {
+            // The API validates the stored values too. Pausing and resuming must work whatever they are.
+            guard change.json.objectValue?.count == 1, let status = change.text("status").flatMap(JobStatus.init)
+            else { throw problem }
+            try db.run("UPDATE jobs SET status = ? WHERE id = ?", [status.rawValue, id])
+            try Planner(api: self, db: db).planChanged(job: id)
+        }
         try countWrite(db)
         try pastRuns.readNews(db, options)
         return try StoredJob.find(id, in: db).map { try summary($0, db) }
@@ -125,7 +134,7 @@ extension Scheduler0 {
             (id: $0[0] as Int64, spec: $0[1] as String)
         }
         for (id, spec) in specs where timetables.spec(spec) == nil {
-            if RereadSpecs.needsOtherQuirks(spec, than: formerQuirks) { continue }
+            if (try? formerQuirks.storedCronSpec(spec)) == nil { continue }
             throw ControlError(
                 status: 409, error: "job \(id) has the spec \"\(spec)\", which is invalid under these settings",
                 hint: "change the settings first, or delete the job")

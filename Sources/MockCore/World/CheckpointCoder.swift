@@ -70,7 +70,13 @@ package final class CheckpointCoder {
                 throw Checkpoint.Problem(description: "the world's state is larger than \(Self.maximumMiB) MiB as JSON")
             }
         }
-        return try JSON.parse(bytes)
+        var state = try JSON.parse(bytes).objectValue ?? [:]
+        // The settings show every job default, but a seed that is loaded later gets only the named ones.
+        if var settings = state["settings"]?.objectValue, settings.keys.contains("flaskJobDefaults") {
+            settings["flaskJobDefaults"] = .object(world.flask.settings.jobDefaults.named)
+            state["settings"] = .object(settings)
+        }
+        return .object(state)
     }
 
     // MARK: Reading

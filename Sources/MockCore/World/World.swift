@@ -112,6 +112,9 @@ public final class World {
     /// The runs that have failed without a webhook since the last call.
     package func takeFailedRuns() -> [FailedRun] { exchange(&shared.failedRuns, with: FailedRuns()).all }
 
+    /// The IDs of the jobs that were removed without their last run since the last call.
+    package func takeDroppedJobs() -> [String] { exchange(&shared.droppedJobs, with: []) }
+
     /// Returns the hints for the server's log that were added since the last call.
     public func takeHints() -> [String] {
         defer { shared.hints = [] }

@@ -82,7 +82,7 @@ extension World {
         scheduler0.use(options)
         shared.differences.switches = options.quirks
         (flask.zone, flask.login, flask.settings) = (options.flaskTimezone, options.flaskAuth, options.flask)
-        flask.nestedTriggersGetDefaults = !options.usesOldRule(.nestedTriggersIgnoreJobDefaults)
+        flask.nestedTriggerDefaults = options.nestedTriggerDefaults
     }
 
     /// Applies the world's options, overridden by the stored settings.

@@ -6,6 +6,8 @@ import WireJSON
 
 /// Writes one world's webhooks, differences, hints and failures to the server's log.
 struct ServerLog: WorldObserver {
+    private static let maximumNamedJobs = 20
+
     private let name: WorldName
     private let logger: Logger
     private let statistics: Statistics
@@ -31,6 +33,13 @@ struct ServerLog: WorldObserver {
                 "run \(run.isSkipped ? "not started" : "failed"): \(run.reason)", times: Int(run.count))
         else { return }
         logger.warning("\(line)", metadata: metadata(jobs: [run.job]))
+    }
+
+    func didDrop(jobs: [String]) {
+        var names = jobs.prefix(Self.maximumNamedJobs).joined(separator: ", ")
+        if jobs.count > Self.maximumNamedJobs { names += " and \(jobs.count - Self.maximumNamedJobs) more" }
+        let count = PlainText.count(jobs.count, "job", "jobs")
+        logger.warning("removed \(count) whose last run did not start: \(names)", metadata: metadata)
     }
 
     func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {

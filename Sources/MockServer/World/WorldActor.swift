@@ -290,10 +290,7 @@ actor WorldActor {
             // The request may have run the work that the old alarm was set for, so long polls must check again.
             polls.worldChanged()
         }
-        let differences = world.takeDifferences()
-        if !differences.isEmpty { for each in hooks.observers { each.didMeet(differences) } }
-        for run in world.takeFailedRuns() { for each in hooks.observers { each.didFail(run) } }
-        for hint in world.takeHints() { for each in hooks.observers { each.didAdvise(hint) } }
+        hooks.observers.takeNotices(of: world)
         logFailures()
         for each in hooks.observers { each.didChange(in: turn.observed) }
         if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }

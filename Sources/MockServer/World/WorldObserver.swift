@@ -11,6 +11,8 @@ protocol WorldObserver: Sendable {
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn)
     func didMeet(_ differences: [Differences.Entry])
     func didFail(_ run: FailedRun)
+    /// These jobs were removed, although their last run did not start.
+    func didDrop(jobs: [String])
     /// The world has advice for its user, such as a probable mistake in a seed.
     func didAdvise(_ hint: String)
     /// The mock itself has failed, for example in an SQL statement.
@@ -30,6 +32,7 @@ extension WorldObserver {
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {}
     func didMeet(_ differences: [Differences.Entry]) {}
     func didFail(_ run: FailedRun) {}
+    func didDrop(jobs: [String]) {}
     func didAdvise(_ hint: String) {}
     func didFailInternally(_ error: String) {}
     func willTimeOutWorkers(in turn: ObservedTurn) {}
@@ -74,4 +77,16 @@ struct CompletedDelivery: Sendable {
     let delivery: Delivery
     let delivered: Delivered
     let took: Duration
+}
+
+extension [any WorldObserver] {
+    /// Passes on what the world has collected for its user since the last call.
+    func takeNotices(of world: World) {
+        let differences = world.takeDifferences()
+        if !differences.isEmpty { for each in self { each.didMeet(differences) } }
+        for run in world.takeFailedRuns() { for each in self { each.didFail(run) } }
+        let dropped = world.takeDroppedJobs()
+        if !dropped.isEmpty { for each in self { each.didDrop(jobs: dropped) } }
+        for hint in world.takeHints() { for each in self { each.didAdvise(hint) } }
+    }
 }

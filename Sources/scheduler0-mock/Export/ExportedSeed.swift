@@ -2,6 +2,8 @@ import CivilTime
 import Cron
 import HTTPSyntax
 import MockServer
+import Scheduler0API
+import Scheduler0MockUserInput
 import Sockets
 import WireJSON
 
@@ -49,13 +51,29 @@ struct ExportedSeed: Sendable {
     }
 
     /// Copies those of the named fields that have a value. The real server writes a missing date as the year 1.
-    private func copy(_ row: JSON, _ fields: [String]) -> JSONObject {
+    private mutating func copy(_ row: JSON, _ fields: [String]) -> JSONObject {
         var copy: JSONObject = ["id": row["id"] ?? .null, "accountId": account]
         let empty: [JSON] = [.null, "", 0, false, [], "0001-01-01T00:00:00Z"]
         for field in fields + ["createdBy", "dateCreated"] {
-            if let value = row[field], !empty.contains(value) { copy.append(field, value) }
+            guard let value = row[field], !empty.contains(value) else { continue }
+            let stored = Self.storable(value, in: field)
+            if stored != value {
+                notes.append("the \(field) of the row with ID \(row.number("id")) was changed so that it can be stored")
+            }
+            copy.append(field, stored)
         }
         return copy
+    }
+
+    /// The mock stores no U+0000, no unknown status, and no date outside the years 0 to 9999 in UTC.
+    private static func storable(_ value: JSON, in field: String) -> JSON {
+        if let items = value.arrayValue { return .array(items.map { storable($0, in: field) }) }
+        guard let text = value.stringValue else { return value }
+        if field == "status", JobStatus(rawValue: text) == nil { return .string(JobStatus.inactive.rawValue) }
+        if field.hasSuffix("Date"), Instant(input: text)?.isWritable != true {
+            return text.hasPrefix("9999") ? "9999-12-31T23:59:59Z" : ""
+        }
+        return text.utf8.contains(0) ? .string(text.replacing("\0", with: "\u{FFFD}")) : value
     }
 
     private mutating func placeholders(_ kind: String, for jobs: [JSON], besides rows: [JSON]) -> [JSON] {
@@ -103,6 +121,8 @@ struct ExportedSeed: Sendable {
     private mutating func job(_ row: JSON) -> JSONObject {
         var copy = copy(row, Self.jobFields)
         copy = secrets.cleaned(copy, kind: "job")
+        // Only a job with this field loads whatever its values are.
+        copy["dateCreated"] = copy["dateCreated"] ?? .string(WallClock().now.rfc3339())
         guard let spec = copy["spec"]?.stringValue else { return copy }
         // The real server lists no last run. Without one, `--profile server` would repeat the job's first run at once.
         if !copy.keys.contains("lastExecutionDate"),

@@ -73,6 +73,8 @@ struct JobRules {
     private func check(spec text: String, _ sent: SentFields, isActive: Bool) throws {
         if api.timetables.isPortable(text) { return }
         let isSent = sent.body.spec != nil
+        // A held job can be changed, although its spec is invalid for now.
+        if !isSent, RereadSpecs.needsOtherQuirks(text, than: api.quirks) { return }
         let spec = isSent ? try? api.quirks.cronSpec(text) : api.timetables.spec(text)
         let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).cronSpec(text)
         let realServerAccepts = (try? Quirk.all.cronSpec(text)) != nil

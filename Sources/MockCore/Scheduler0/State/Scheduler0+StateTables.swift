@@ -111,7 +111,8 @@ extension StateTable {
             id(), account, id("projectId"), id("executorId", .null),
             column("spec", .text, .empty), column("data", .text, .empty), column("startDate", .instant, .null),
             column("endDate", .instant, .null), column("timezone", .text, .text("UTC")),
-            column("timezoneOffset", .int(Int64.min...Int64.max), .zero), amount("retryMax"),
+            column("timezoneOffset", .int(Int64.min...Int64.max), .zero),
+            column("retryMax", .int(Int64.min...Int64.max), .zero),
             column("status", .text, .text("active")), created, modified,
         ] + authors + deleted, order: "id")
 

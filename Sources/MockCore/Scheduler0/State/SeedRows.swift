@@ -23,6 +23,8 @@ final class SeedRows {
     private let lists: Set<String>
     /// Jobs with a `lastExecutionDate`. Their next run still has to be planned.
     private var resumedJobs: [Int64] = []
+    /// The first warning about each field of stored jobs, and the number of jobs to which it applies.
+    private var flaws: [String: (warning: String, count: Int)] = [:]
     /// The pointer of the row that is being added.
     private var pointer = ""
     /// The lists taken from the quickstart world.
@@ -57,6 +59,7 @@ final class SeedRows {
         var warnings = executors.map {
             "\(reader.file): at /executors/\($0): webhookUrl is missing, so its jobs fail unless it is given outcomes"
         }
+        warnings += flaws.values.map { $1 == 1 ? $0 : "\($0) (the first of \($1) such jobs)" }.sorted()
         // A seed with `flaskJobs` gets no warning, because Flask-APScheduler needs no key. A saved state always has
         // that list.
         let needsKey = !lists.contains("flaskJobs") && reader.file != "empty"
@@ -71,9 +74,10 @@ final class SeedRows {
     /// Plans the next runs, monthly resets and nightly clean-up that the document does not specify.
     func plan() throws {
         let planner = Planner(api: api, db: db)
+        let held = try api.holdLoadedJobs(db)
         try planner.planMissing()
         try Housekeeping.setMissing(api: api, db: db)
-        for job in resumedJobs { try planner.plan(job: job) }
+        for job in resumedJobs where !held.contains(job) { try planner.plan(job: job) }
         try Quota(api: api, db: db).applySettingIfChanged()
         guard !borrowed.isEmpty else { return }
         api.shared.hints.append(
@@ -95,6 +99,14 @@ final class SeedRows {
         guard table.name == "jobs" else { return }
         try noteLastRun(of: row)
         try reportSpec(of: row)
+        noteFlaw(of: row)
+    }
+
+    private func noteFlaw(of job: JSONObject) {
+        guard job["dateCreated"] != nil, job["dateDeleted"] == nil, let flaw = rules.flaw(ofJob: job) else { return }
+        let warning =
+            "\(reader.file): at \(pointer)\(flaw.field): \(flaw.reason); the job is loaded, and \(flaw.effect)"
+        flaws[flaw.field, default: (warning, 0)].count += 1
     }
 
     /// Reports a seeded spec that the real server would read differently. Inactive jobs do not run, so they are

@@ -58,6 +58,25 @@ struct StateRules {
         return places
     }
 
+    /// Finds a value that a new job may not have. It is an error in a hand-written row. A row with a `dateCreated` was
+    /// stored by some server, and loads with a warning that names the `effect`.
+    func flaw(ofJob row: JSONObject) -> (field: String, reason: String, effect: String)? {
+        if let spec = row["spec"]?.stringValue, !spec.isEmpty {
+            do { _ = try quirks.storedCronSpec(spec) } catch {
+                let needsQuirks = RereadSpecs.needsOtherQuirks(spec, than: quirks)
+                let remedy = needsQuirks ? "the --profile and the quirks that it was created under" : "another spec"
+                return ("/spec", error.description, "needs \(remedy)")
+            }
+        } else if StateReader.isNoDate(row["startDate"] ?? "") {
+            return ("", "a job needs a spec or a startDate", "never runs")
+        }
+        if let zone = row["timezone"]?.stringValue, Zone(identifier: zone) == nil {
+            return ("/timezone", "\"\(zone)\" is not an IANA time zone", "runs in UTC")
+        }
+        guard let retries = row["retryMax"]?.intValue, !(0...15).contains(retries) else { return nil }
+        return ("/retryMax", "\(retries) is not a number from 0 to 15", retries < 0 ? "is not retried" : "keeps it")
+    }
+
     private func checkModels(_ models: JSON, _ pointer: String) throws {
         let isList = models.arrayValue?.allSatisfy {
             $0.objectValue?.count == 2 && $0["provider"]?.stringValue != nil && $0["model"]?.stringValue != nil
@@ -69,22 +88,8 @@ struct StateRules {
         try reader.check(row["status"], at: "\(pointer)/status", among: JobStatus.allCases.map(\.rawValue))
         // With the quirk system-account-unchecked the API stores any job of account 1, and its export has to load.
         if row["accountId"]?.intValue == Accounts.systemID, row["dateCreated"] != nil { return }
-        if let retries = row["retryMax"]?.intValue, !(0...15).contains(retries) {
-            throw reader.fail("\(pointer)/retryMax", "\(retries) is not a number from 0 to 15")
-        }
-        if let spec = row["spec"]?.stringValue, !spec.isEmpty {
-            do {
-                _ = try quirks.storedCronSpec(spec)
-            } catch {
-                let wasStored = row["dateCreated"] != nil && RereadSpecs.needsOtherQuirks(spec, than: quirks)
-                let advice = wasStored ? "; the job needs the --profile and the quirks that it was created under" : ""
-                throw reader.fail("\(pointer)/spec", error.description + advice)
-            }
-        } else if StateReader.isNoDate(row["startDate"] ?? "") {
-            throw reader.fail(pointer, "a job needs a spec or a startDate")
-        }
-        if let zone = row["timezone"]?.stringValue, Zone(identifier: zone) == nil {
-            throw reader.fail("\(pointer)/timezone", "\"\(zone)\" is not an IANA time zone")
+        if row["dateCreated"] == nil, let flaw = flaw(ofJob: row) {
+            throw reader.fail(pointer + flaw.field, flaw.reason)
         }
         for (key, table) in [("projectId", "projects"), ("executorId", "executors")] {
             guard let id = row[key]?.intValue, let account = row["accountId"]?.intValue else { continue }

@@ -11,7 +11,7 @@ struct JobOutlook {
     func reason() throws -> String? {
         let schedule = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job.id)
         if schedule?.hasBegun == true, job.status == .active { return nil }
-        if !job.spec.isEmpty, RereadSpecs.needsOtherQuirks(job.spec, than: api.quirks) { return "inactive" }
+        if api.mustHold(job) { return "inactive" }
         let planner = Planner(api: api, db: db)
         if planner.possibleRun(of: job) == nil {
             if job.spec.isEmpty, job.lastRun != nil { return "completed" }

@@ -67,7 +67,7 @@ final class JobRuns: JobSource {
     private static func run(_ row: Row) -> Run<Job> {
         let columns = row.job(Column.self)
         // Jobs of the System account may have any retryMax. This many retries, 5 s apart, take 340 years.
-        let retryMax = min(columns[.retryMax] as Int64, Int64(Int32.max))
+        let retryMax = min(max(0, columns[.retryMax] as Int64), Int64(Int32.max))
         let job = Job(
             accountID: columns[.accountID], projectID: columns[.projectID], spec: columns[.spec],
             timezone: columns[.timezone],

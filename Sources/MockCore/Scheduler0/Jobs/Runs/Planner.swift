@@ -13,6 +13,7 @@ struct Planner {
     /// is planned when it ends.
     func plan(job id: Int64) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
+        if api.mustHold(job) { return try api.hold([id], db) }
         guard let old = try schedules.find(job: id) else {
             _ = try plan(new: job)
             return
@@ -32,6 +33,7 @@ struct Planner {
     func planChanged(job id: Int64) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
         if job.status == .active { try QuotaStops(api: api, db: db).forget(job: id) }
+        if api.mustHold(job) { return try api.hold([id], db) }
         let next = firstRun(of: job)
         reportDifferences(of: job, next: next)
         guard let old = try schedules.find(job: id), !old.hasBegun else { return try plan(job: id) }
