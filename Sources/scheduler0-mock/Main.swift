@@ -2,41 +2,29 @@ import ArgumentParser
 import CScheduler0Library
 import MockServer
 
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
-
 /// Runs the command and exits with 0 for success, 1 for a failed check, or 2 for a usage error or a failure to start.
 @main
 enum Main {
     static func main() {
         use_own_name_service()
         let_memory_grow()
-        endOnSignalsAsFirstProcess()
+        StopRequest.listen()
         let arguments = Array(CommandLine.arguments.dropFirst())
-        // Only `serve` prepares the server here, because `exec` must not have a second thread yet. See ChildProcess.
         if arguments.first.map({ $0 == "serve" || $0.hasPrefix("-") }) ?? true { MockServer.prepare() }
         exit(outcome(of: arguments))
     }
 
-    /// Linux ignores a signal for which a container's first process has no handler. A command that cleans up before it
-    /// ends replaces this handler with its own.
-    private static func endOnSignalsAsFirstProcess() {
-        guard getpid() == 1 else { return }
-        for number in [SIGINT, SIGTERM] { signal(number) { _exit(128 + $0) } }
-    }
-
     private static func run(_ parsed: any ParsableCommand, _ arguments: [String]) throws {
         var command = parsed
+        let given = GivenOptions(arguments)
+        InputPaths.note(of: command, given, .ofProcess)
         do {
             try Environment.ofProcess.check {
                 Scheduler0Mock.configuration.subcommands.map {
                     Scheduler0Mock.helpMessage(for: $0, includeHidden: true)
                 }
             }
-            try GivenOptions(arguments).check(for: command, .ofProcess)
+            try given.check(for: command, .ofProcess)
             try command.run()
         } catch {
             // If this fails too, the first error is the one to show. It may be about `--report` itself.

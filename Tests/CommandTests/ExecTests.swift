@@ -62,7 +62,10 @@ struct ExecTests {
         // glibc ignores are its own.)
         let result = try await Program.run("exec", "--", "sh", "-c", "grep -E '^Sig(Blk|Ign)' /proc/self/status")
         let masks = result.output.split(separator: "\n").compactMap { UInt64($0.split(separator: "\t")[1], radix: 16) }
-        #expect(masks.map { $0 & 0x7fff_ffff } == [0, 0], "\(result.output)")
+        // If these tests run under nohup, SIGHUP stays ignored. It is the lowest bit.
+        let own = try String(contentsOfFile: "/proc/self/status", encoding: .utf8).firstMatch(of: /SigIgn:\t(\w+)/)
+        let hangup = try #require(own.flatMap { UInt64($0.1, radix: 16) }) & 1
+        #expect(masks.map { $0 & 0x7fff_ffff } == [0, hangup], "\(result.output)")
     }
 
     @Test func aCommandThatCannotRunIsReported() async throws {

@@ -159,10 +159,14 @@ def test_save_says_when_the_file_does_not_replay(cli, tmp_path):
     with Server(backup_dir=tmp_path) as server:
         world = RawWorld(server.url)
         world.api("POST", "cluster/backup-to-file", {"destPath": "a.db"})
+        cli("save", "good.json", "--url", server.url, check=True)
         world.admin("POST", "seed/reload")
         world.api("POST", "cluster/restore", {"filePath": "a.db"})
         world.api("GET", "cluster/backup-restore-progress")
-        assert "does not replay past step" in cli("save", "bug.json", "--url", server.url).stderr
+        for name, code in [("bug.json", 0), ("bug.json", 0), ("good.json", 2)]:
+            saved = cli("save", name, "--url", server.url)
+            assert saved.returncode == code and "does not replay past step" in saved.stderr
+    assert cli("replay", "good.json").returncode == 0
 
 
 def test_a_damaged_checkpoint_is_named(scheduler0_mock, cli, save, tmp_path):

@@ -6,15 +6,15 @@ import Dispatch
     import Darwin
 #endif
 
-/// Catches SIGINT and SIGTERM, so that the program can clean up. They no longer end the process.
-package struct StopSignals: Sendable {
+/// Catches SIGINT and SIGTERM for the deprecated `start(_:stopsOnSignals:)`. They no longer end the process.
+struct StopSignals: Sendable {
     /// Dispatch sources are thread-safe.
     private nonisolated(unsafe) let sources: [any DispatchSourceSignal]
 
     /// Blocks until the handlers are registered. An earlier signal would be lost, and the program would never end.
     ///
     /// - Parameter handle: Called at each signal.
-    package init(_ handle: @escaping @Sendable () -> Void) {
+    init(_ handle: @escaping @Sendable () -> Void) {
         // A serial queue gets a thread even when all others are blocked, as this one is about to be.
         let queue = DispatchQueue(label: "signals")
         let isHeard = DispatchSemaphore(value: 0)
@@ -30,5 +30,5 @@ package struct StopSignals: Sendable {
     }
 
     /// Stops calling the handler. The signals stay ignored.
-    package func cancel() { for source in sources { source.cancel() } }
+    func cancel() { for source in sources { source.cancel() } }
 }

@@ -3,8 +3,7 @@ import Synchronization
 
 /// Runs asynchronous work and waits for its end on this thread.
 ///
-/// The commands are synchronous: `exec` has to wait for signals on the main thread, and no command has anything else to
-/// do meanwhile.
+/// The commands are synchronous, because none has anything else to do meanwhile.
 func waitFor<Value: Sendable>(_ work: @escaping @Sendable () async throws -> Value) throws -> Value {
     let done = DispatchSemaphore(value: 0)
     let outcome = Outcome<Value>()

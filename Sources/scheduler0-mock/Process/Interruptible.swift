@@ -1,5 +1,4 @@
 import ContractReport
-import MockServer
 import Synchronization
 
 #if canImport(Glibc)
@@ -8,8 +7,8 @@ import Synchronization
     import Darwin
 #endif
 
-/// Runs checks that can be interrupted: SIGINT and SIGTERM cancel them, and they clean up before they end. A second
-/// signal ends the program at once.
+/// Runs checks that can be interrupted: a request to stop cancels them, and they clean up before they end. A second
+/// request ends the program at once.
 enum Interruptible {
     static func run<Value: Sendable>(
         _ work: @escaping @Sendable (@escaping @Sendable (Check) -> Void) async throws -> Value
@@ -18,8 +17,8 @@ enum Interruptible {
         defer { progress.end() }
         let task = Task { try await work { progress.show($0) } }
         let wasInterrupted = Atomic(false)
-        let signals = StopSignals { interrupt(task) }
-        defer { signals.cancel() }
+        StopRequest.handle { interrupt(task, $0) }
+        defer { StopRequest.postpone() }
         let result = try waitFor { () async throws -> Value in
             defer { wasInterrupted.store(task.isCancelled, ordering: .relaxed) }
             do { return try await task.value } catch {
@@ -37,8 +36,9 @@ enum Interruptible {
     /// The exit code of a program that SIGINT has ended.
     static let exitCode: Int32 = 130
 
-    private static func interrupt<Value>(_ task: Task<Value, any Error>) {
-        if task.isCancelled { exit(exitCode) }
+    private static func interrupt<Value>(_ task: Task<Value, any Error>, _ request: StopRequest) {
+        if request.isInsistent { exit(exitCode) }
+        if task.isCancelled { return }
         task.cancel()
         Standard.error.write("scheduler0-mock: interrupted: removing test data (interrupt again to exit immediately)\n")
     }

@@ -8,8 +8,6 @@
 ///
 /// `ChildProcess.prepareSignals()` must have been called.
 enum LimitedProcess {
-    private static let interrupts = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
-
     /// Returns the exit code, or nil when the time ran out. Throws 128+n when this program receives signal n.
     ///
     /// - Parameter output: The file for standard output and error; nil shares those of this program.
@@ -24,13 +22,11 @@ enum LimitedProcess {
         }
         let began = ContinuousClock.now
         while waitpid(process, &status, WNOHANG) == 0 {
-            var pending = sigset_t()
-            sigpending(&pending)
-            for signal in interrupts where sigismember(&pending, signal) == 1 { throw .exit(128 + signal) }
+            if let request = StopRequest.latest { throw .exit(128 + request.signal) }
             if let limit, ContinuousClock.now - began > limit { return nil }
             usleep(1_000)
         }
-        return status & 0x7f == 0 ? (status >> 8) & 0xff : 128 + (status & 0x7f)
+        return ChildProcess.exitCode(status)
     }
 
     private static func start(

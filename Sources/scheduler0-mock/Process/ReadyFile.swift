@@ -16,6 +16,7 @@ struct ReadyFile: Sendable {
 
     /// Removes the file of an earlier run, so that no script takes this server to be ready too soon.
     func remove() throws(CommandFailure) {
+        try OutputFile(path: path, option: "--ready-file").checkReplaceable()
         // `unlink` fails on a directory, whereas FileManager would delete it with all its contents.
         guard unlink(path) == 0 || errno == ENOENT else {
             throw .cannotStart("the ready file \(path) cannot be replaced")

@@ -20,7 +20,7 @@ struct SaveCommand: ParsableCommand {
     private static let remedy =
         "'scheduler0-mock reset' starts a new one from the seed; repeat the steps and save again."
 
-    private var output: OutputFile { OutputFile(path: file, option: "save") }
+    private var output: OutputFile { OutputFile(path: Environment.ofProcess.locate(file), option: "save") }
 
     func run() throws {
         let replacesFile = file != "-" && output.hasContents
@@ -34,12 +34,17 @@ struct SaveCommand: ParsableCommand {
                 "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "
                     + Self.remedy + otherName)
         }
-        if replacesFile, Self.isEmpty(recording.json), let old = try? InputFile(path: file, kind: .recording).json(),
-            !Self.isEmpty(old)
-        {
+        let old: JSON? = replacesFile ? try? InputFile(path: output.path, kind: .recording).json() : .none
+        if let old, Self.isEmpty(recording.json), !Self.isEmpty(old) {
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: nothing has happened in this world. "
                     + "Check --url and --world, or choose another name.")
+        }
+        // The replay may take long, so a file that replaces no recording is written first.
+        lazy var problem = Self.problem(of: recording.json, interruption: old == .none ? "skips this" : "saves nothing")
+        if let old, let problem, Self.problem(of: old, interruption: "saves nothing") == nil {
+            throw CommandFailure.cannotStart(
+                "save: \(file) was not replaced. \(problem). To save it anyway, choose another name.")
         }
         try write(recording.json.prettyPrinted() + "\n")
         if file != "-" {
@@ -53,11 +58,7 @@ struct SaveCommand: ParsableCommand {
         if let omitted = recording.start?.omittedSteps {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
-        if let problem = Self.problem(of: recording) {
-            // A reset would delete the jobs that only need a forgotten option.
-            let remedy = problem.contains("--profile") ? "Restart the server with them." : Self.remedy
-            client.note("\(problem). \(remedy)")
-        }
+        if let problem { client.note("\(problem). \(Self.remedy)") }
     }
 
     /// Health checks and reads of the control API do not count, because commands and the web UI make them in any world.
@@ -83,19 +84,19 @@ struct SaveCommand: ParsableCommand {
     }
 
     /// Returns why the recording does not replay, or nil if it does. It is replayed now, while the user can still
-    /// repeat the steps.
-    private static func problem(of saved: Remote.RecordingSummary) -> String? {
-        if let reason = saved.incomplete { return "The recording is incomplete, because \(reason)" }
+    /// repeat the steps. `interruption` says what Ctrl-C does meanwhile.
+    private static func problem(of saved: JSON, interruption: String) -> String? {
+        if let reason = saved["incomplete"]?.stringValue { return "The recording is incomplete, because \(reason)" }
         var options = ServerOptions(
             world: WorldOptions(), logger: Logger(label: "save") { _ in SwiftLogNoOpLogHandler() })
         options.port = 0
         let notice = Task {
             try await Task.sleep(for: .seconds(2))
-            if Standard.error.isTerminal { Standard.error.write("Checking that it replays; Ctrl-C skips this.\n") }
+            if Standard.error.isTerminal { Standard.error.write("Checking that it replays; Ctrl-C \(interruption).\n") }
         }
         defer { notice.cancel() }
         do {
-            let recording = try Recording(saved.json)
+            let recording = try Recording(saved)
             let verdict = try Replay.replay(recording, steps: recording.stepCount, options) { server, _ in
                 try await server.stop()
             }

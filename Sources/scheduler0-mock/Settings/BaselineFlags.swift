@@ -22,7 +22,7 @@ struct BaselineFlags: ParsableArguments {
     /// Reads the accepted violations. Returns nil if no file is given, or if this run writes a new one.
     func known(_ environment: Environment) throws(CommandFailure) -> Baseline? {
         let isWritten = try environment.isSet(writeBaseline, "write-baseline")
-        guard let path = try environment.value(path, "baseline") else {
+        guard let path = try environment.path(path, "baseline") else {
             guard !isWritten else { throw .cannotStart("--write-baseline needs the file: --baseline FILE") }
             return nil
         }
@@ -43,7 +43,7 @@ struct BaselineFlags: ParsableArguments {
     /// Writes the file if `--write-baseline` is set, and returns whether it did.
     func write(_ report: Report, _ environment: Environment) throws(CommandFailure) -> Bool {
         guard try environment.isSet(writeBaseline, "write-baseline"),
-            let path = try environment.value(path, "baseline")
+            let path = try environment.path(path, "baseline")
         else { return false }
         let baseline = Baseline(of: report)
         try OutputFile(path: path, option: "--baseline").write(baseline.text)

@@ -38,8 +38,8 @@ struct ConnectionFlags: ParsableArguments {
     }
 
     private func identity(_ environment: Environment) throws(CommandFailure) -> TLSIdentity? {
-        let key = try environment.value(key, "key")
-        guard let cert = try environment.value(cert, "cert") else {
+        let key = try environment.path(key, "key")
+        guard let cert = try environment.path(cert, "cert") else {
             if key != nil { throw .cannotStart("--key needs --cert; for an API key, use --api-key") }
             return nil
         }

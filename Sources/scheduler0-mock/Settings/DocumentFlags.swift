@@ -36,7 +36,7 @@ struct DocumentFlags: ParsableArguments {
     func document(
         _ environment: Environment
     ) throws(CommandFailure) -> (contract: OpenAPIDocument, source: JSON) {
-        let path = try environment.value(self.file, "openapi")
+        let path = try environment.path(self.file, "openapi")
         let builtIn = try api.chosen(environment).documentBytes
         var file = InputFile(bytes: builtIn, name: "the built-in document", kind: .openAPI)
         do {
@@ -46,7 +46,10 @@ struct DocumentFlags: ParsableArguments {
             let located = { (path: String) in path.hasPrefix("/") ? path : "\(folder)\(path)" }
             let files = ReferencedFiles(
                 identify: { try InputFile.identity(of: located($0)) },
-                read: { try InputFile(path: located($0), kind: .openAPI).json() })
+                read: { path in
+                    InputPaths.note(located(path), from: "--openapi")
+                    return try InputFile(path: located(path), kind: .openAPI).json()
+                })
             return (try OpenAPIDocument(source, reading: files), source)
         } catch let error as DocumentError {
             // The place of a problem in another file starts with that file's name.

@@ -10,7 +10,7 @@ struct GivenOptions {
     ]
 
     /// The values given for each option name. For a flag, the values are whatever follows it.
-    private var values: [String: Set<String>] = [:]
+    private(set) var values: [String: Set<String>] = [:]
 
     init(_ arguments: [String]) {
         let own = arguments.prefix { $0 != "--" }

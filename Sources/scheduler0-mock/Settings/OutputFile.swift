@@ -15,6 +15,8 @@ struct OutputFile {
     let path: String
     /// The option's name for error messages, such as `--report`.
     let option: String
+    /// The sources in `InputPaths` whose file this one may replace, because it is a newer version of that file.
+    var updates: Set<String> = []
 
     /// Whether writing would replace the contents of a regular file.
     var hasContents: Bool {
@@ -29,8 +31,7 @@ struct OutputFile {
         guard !Self.isFolder(path), !path.hasSuffix("/") else {
             throw .cannotStart("\(option): \(path) is a directory")
         }
-        guard !isPartOfOpenDatabase else { throw failure("it is part of an open database; choose another name") }
-        guard !isDatabase else { throw failure("it is a database; choose another name") }
+        try checkReplaceable()
         if files.fileExists(atPath: target) || files.isWritableFile(atPath: path) {
             guard files.isWritableFile(atPath: path) else { throw failure("permission denied") }
             return
@@ -48,8 +49,17 @@ struct OutputFile {
         }
     }
 
+    /// Throws if the path leads to a database or to an input of this run.
+    func checkReplaceable() throws(CommandFailure) {
+        guard !isPartOfOpenDatabase else { throw failure("it is part of an open database; choose another name") }
+        guard !isDatabase else { throw failure("it is a database; choose another name") }
+        guard let source = InputPaths.sources(of: target).subtracting(updates.union([option])).min() else { return }
+        throw failure("it is the input of \(source); choose another name")
+    }
+
     /// Replaces a regular file in one step. A symbolic link stays, and a pipe or a device is written through.
     func write(_ text: String) throws(CommandFailure) {
+        try checkReplaceable()
         let data = Data(text.utf8)
         var earlier = stat()
         let exists = stat(target, &earlier) == 0
@@ -128,7 +138,7 @@ struct OutputFile {
         .cannotStart("\(option): \(path) cannot be written: \(reason)")
     }
 
-    private static func folder(of path: String) -> String {
+    static func folder(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
         return slash == path.startIndex ? "/" : String(path[..<slash])
     }

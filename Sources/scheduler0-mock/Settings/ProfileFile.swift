@@ -13,7 +13,7 @@ struct ProfileFileFlags: ParsableArguments {
     var path: String?
 
     func read(_ environment: Environment) throws(CommandFailure) -> ProfileFile? {
-        guard let path: String = try environment.value(path, "profile-file") else { return nil }
+        guard let path: String = try environment.path(path, "profile-file") else { return nil }
         return try ProfileFile(path: path)
     }
 }

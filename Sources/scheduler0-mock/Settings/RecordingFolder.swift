@@ -14,7 +14,7 @@ final class RecordingFolder {
 
     /// Creates the directory, so that a wrong path shows before the run rather than after it.
     init?(_ given: String?, _ environment: Environment) throws(CommandFailure) {
-        guard let path = try environment.value(given, "save") else { return nil }
+        guard let path = try environment.path(given, "save") else { return nil }
         try? FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
         guard !path.isEmpty, FileManager.default.isWritableFile(atPath: "\(path)/.") else {
             throw .cannotStart("--save: '\(path)' is not a writable directory")
@@ -22,8 +22,8 @@ final class RecordingFolder {
         self.path = path
     }
 
-    /// Returns the path of the file. Names that look alike get a number, and so does an incomplete recording that would
-    /// replace an earlier file.
+    /// Returns the path of the file. Names that look alike get a number, and so does a recording that would replace
+    /// an input of this run, or an incomplete one that would replace any file.
     func save(_ recording: Recording, as name: String) throws(CommandFailure) -> String {
         let words = name.split { !($0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_")) }
         let stem = words.isEmpty ? "world" : String(words.joined(separator: "-").prefix(150))
@@ -31,7 +31,10 @@ final class RecordingFolder {
         var number = 1
         let json = recording.json
         let isWhole = json["incomplete"]?.stringValue == nil
-        while !used.insert(unique.lowercased()).inserted || !isWhole && file(unique).hasContents {
+        func mustKeep(_ file: OutputFile) -> Bool {
+            !isWhole && file.hasContents || !InputPaths.sources(of: file.path).isEmpty
+        }
+        while !used.insert(unique.lowercased()).inserted || mustKeep(file(unique)) {
             number += 1
             unique = "\(stem)-\(number)"
         }

@@ -34,10 +34,17 @@ struct ReportFlags: ParsableArguments {
                 throw .cannotStart("--report: \(error)")
             }
         }
-        for path in destinations.compactMap(\.path) {
-            try OutputFile(path: path, option: "--report").prepare(createsFolder: createsFolders)
+        for destination in destinations {
+            try Self.file(of: destination, environment)?.prepare(createsFolder: createsFolders)
         }
         return destinations
+    }
+
+    /// Returns nil for standard output. A merged JSON report may replace one of its parts, because it contains that.
+    static func file(of destination: ReportDestination, _ environment: Environment) -> OutputFile? {
+        guard let path = destination.path.map(environment.expandingHome) else { return nil }
+        let updates: Set = destination.format == .json ? [InputPaths.mergedReports] : []
+        return OutputFile(path: path, option: "--report", updates: updates)
     }
 
     /// Writes `report` to every destination, even if one of the report files cannot be written.
@@ -48,10 +55,8 @@ struct ReportFlags: ParsableArguments {
         var failures: [String] = []
         for destination in destinations {
             let text = destination.format.render(report)
-            if let path = destination.path {
-                do { try OutputFile(path: path, option: "--report").write(text) } catch {
-                    failures.append(error.message ?? path)
-                }
+            if let file = file(of: destination, environment) {
+                do { try file.write(text) } catch { failures.append(error.message ?? file.path) }
             } else if destination.format != .github {
                 Standard.output.write(text)
             } else {

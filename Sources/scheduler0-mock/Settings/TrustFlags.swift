@@ -11,7 +11,7 @@ struct TrustFlags: ParsableArguments {
 
     /// Returns the path of `--ca-file`, after checking that the file contains certificates.
     func path(_ environment: Environment) throws(CommandFailure) -> String? {
-        let path = try environment.value(caFile, "ca-file")
+        let path = try environment.path(caFile, "ca-file")
         do {
             for skipped in try TrustRoots(caFile: path, environment: environment.variables).unreadablePaths {
                 Standard.error.write("scheduler0-mock: \(skipped.variable): skipping unreadable \(skipped.path)\n")

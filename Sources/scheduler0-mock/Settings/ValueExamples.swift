@@ -10,6 +10,7 @@ enum ValueExamples {
             (Period.self, ["duration"], "a positive duration such as \(Span.inputExamples)"),
             (TimeoutArgument.self, ["duration|none"], WebhookTimeout.expected),
             (TimeLimit.self, ["seconds|duration"], "seconds or a positive duration, such as 30, 0.5 or 2m"),
+            (ListenAddress.self, ["host:port"], "a host and a port, such as 127.0.0.1:8099, 0.0.0.0:8099 or [::1]:0"),
             (Count.self, ["count"], "a whole number of at least 1"),
             (QuotaArgument.self, ["runs"], "a whole number up to 1000000000, or unlimited"),
             (Seconds.self, ["seconds"], "seconds or a duration of up to a day, such as 30, 0.5 or 2m"),

@@ -91,7 +91,7 @@ struct WorldFlags: ParsableArguments {
         try chooseSettings(&options, environment)
         if let value = try environment.value(username, "username") { options.operatorUsername = value }
         if let value = try environment.value(password, "password") { options.operatorPassword = value }
-        if let value = try environment.value(backupDir, "backup-dir") { options.backupDirectory = value }
+        if let value = try environment.path(backupDir, "backup-dir") { options.backupDirectory = value }
         if let value = try environment.value(randomSeed, "random-seed") { options.randomSeed = value }
         if let value = try environment.value(leaseTTL, "lease-ttl") {
             options.leaseTTL = value.span
@@ -151,13 +151,13 @@ struct WorldFlags: ParsableArguments {
     private func chooseSeed(_ options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
         if let seedFile {
             if empty { throw .cannotStart("--seed-file and --empty cannot be combined") }
-            return try options.readSeed(at: seedFile)
+            return try options.readSeed(at: environment.locate(seedFile))
         }
         if empty {
             options.seed = .empty
             return
         }
-        let file: String? = try environment.value(nil, "seed-file")
+        let file: String? = try environment.path(nil, "seed-file")
         let isEmpty = try environment.isSet(false, "empty")
         switch (file, isEmpty) {
         case (_?, true):

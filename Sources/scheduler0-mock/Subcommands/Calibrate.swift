@@ -42,9 +42,10 @@ struct Calibrate: ParsableCommand {
 
     func run() throws {
         let environment = Environment.ofProcess
-        let expected = try environment.value(check, "check").map(Self.profile)
-        let path = try environment.value(output, "output")
-        let file = path.flatMap { $0 == "-" ? nil : OutputFile(path: $0, option: "--output") }
+        let expected = try environment.path(check, "check").map(Self.profile)
+        let path = try environment.path(output, "output")
+        let profiles: Set = ["--check", "--profile-file"]
+        let file = path.flatMap { $0 == "-" ? nil : OutputFile(path: $0, option: "--output", updates: profiles) }
         try file?.prepare()
         let messages: Standard = path == "-" ? .error : .output
         let calibration = try calibration(environment)
@@ -53,7 +54,10 @@ struct Calibrate: ParsableCommand {
         guard !Self.decided(calibration).isEmpty else {
             throw CommandFailure.cannotStart("calibrate: no quirk could be decided")
         }
-        if let file {
+        let isPartial = expected?.quirks.keys.contains { calibration.result(for: $0).outcome == .notProbed } == true
+        if let file, isPartial, InputPaths.sources(of: file.path).contains("--check") {
+            messages.write("kept \(file.path), because it has quirks that this run could not probe\n")
+        } else if let file {
             try file.write(Self.profileText(calibration))
             messages.write("wrote \(file.path); undecided quirks are left out and follow --profile server\n")
         } else if path == "-", !Standard.output.write(Self.profileText(calibration)) {

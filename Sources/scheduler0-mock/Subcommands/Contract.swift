@@ -92,7 +92,7 @@ struct Contract: ParsableCommand {
         if list { return Self.printScenarios() }
         let environment = Environment.ofProcess
         let destinations = try reports.destinations(environment)
-        if let path = try environment.value(har.first, "har") {
+        if let path = try environment.path(har.first, "har") {
             _ = try webhooks.listen(environment, isNeeded: false)
             return try check(har: path, destinations, environment)
         }
@@ -163,7 +163,7 @@ struct Contract: ParsableCommand {
     ) throws(CommandFailure) {
         let isTaken = destinations.contains { $0.path == nil && $0.format != .github }
         if !isTaken {
-            Standard.output.write(TerminalReport(report, .screen, usesColors: Standard.output.isTerminal).text)
+            Standard.output.write(TerminalReport(report, .screen, usesColors: Colour.isOn).text)
         }
         // The terminal has shown the violations that a new baseline accepts. The report files are for CI, so they must
         // agree with the exit code.
@@ -196,7 +196,7 @@ struct Contract: ParsableCommand {
         var report: Report
         do {
             report = try check.report(of: InputFile(path: path, kind: .har), addingTo: nil)
-            for path in har.dropFirst() {
+            for path in har.dropFirst().map(environment.locate) {
                 report = try check.report(of: InputFile(path: path, kind: .har), addingTo: report)
             }
         } catch {

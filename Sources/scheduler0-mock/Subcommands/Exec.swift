@@ -66,7 +66,6 @@ struct Exec: ParsableCommand {
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         server.statistics.startReport(with: report)
-        var wasSignalled = false
         let result = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
             let accepted = report.acceptedDifferences.sorted()
@@ -74,7 +73,7 @@ struct Exec: ParsableCommand {
                 try Self.pluginInstructions(server, world, options.world, environment, api: api, accepting: accepted)
                 .text
             return try CommandTrust.with(options, variables) {
-                try ChildProcess(command: command, environment: $0).wait { wasSignalled = true }
+                try ChildProcess(command: command, environment: $0).wait()
             }
         }
         try waitFor { try await server.stop() }
@@ -83,7 +82,7 @@ struct Exec: ParsableCommand {
         report = server.statistics.liveReport.report ?? report
         if exitCode != 0 {
             report.checks.append(Check(name: "exited with code \(exitCode)", scenario: "command", outcome: .failed))
-            report.isInterrupted = wasSignalled || exitCode == Interruptible.exitCode
+            report.isInterrupted = StopRequest.latest != nil || exitCode == Interruptible.exitCode
             report.countStrictFailures()
         }
         Standard.error.write(

@@ -7,7 +7,7 @@ import MockServer
 import OpenAPIContract
 import Sockets
 
-/// `proxy`: passes traffic on to a server and checks it, until SIGTERM or SIGINT.
+/// `proxy`: passes traffic on to a server and checks it, until it is asked to stop.
 struct Proxy: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "proxy",
@@ -79,8 +79,7 @@ struct Proxy: ParsableCommand {
             } catch {
                 throw CommandFailure.cannotStart("\(error)")
             }
-            let signals = StopSignals { Task { try await proxy.stop() } }
-            defer { signals.cancel() }
+            StopRequest.handle { _ in Task { try await proxy.stop() } }
             Standard.output.write("scheduler0-mock proxying \(proxy.baseURL) to \(options.target.text)\n")
             try await proxy.waitUntilStopped()
             return proxy.report

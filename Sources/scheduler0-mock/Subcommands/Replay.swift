@@ -65,7 +65,7 @@ struct Replay: ParsableCommand {
 
     private func read() throws(CommandFailure) -> (Recording, JSON) {
         do {
-            let json = try InputFile(path: file, kind: .recording).json()
+            let json = try InputFile(path: Environment.ofProcess.locate(file), kind: .recording).json()
             return (try Recording(json), json)
         } catch {
             throw .cannotStart(error is RecordingError ? "cannot replay \(file): \(error)" : "\(error)")
@@ -102,8 +102,7 @@ struct Replay: ParsableCommand {
     }
 
     private static func serve(_ server: RunningServer) async throws {
-        let signals = StopSignals { Task { try await server.stop() } }
-        defer { signals.cancel() }
+        StopRequest.handle { _ in Task { try await server.stop() } }
         Standard.output.write("scheduler0-mock listening on \(server.baseURL)\n")
         try await server.waitUntilStopped()
     }

@@ -2,7 +2,6 @@ import ArgumentParser
 import ContractReport
 import MockCore
 import MockServer
-import Scheduler0MockUserInput
 
 /// A command with `--report`. It writes its reports even if it ends without a result, or CI would show those of an
 /// earlier run.
@@ -10,13 +9,9 @@ protocol ReportingCommand: ParsableCommand {
     var reports: ReportFlags { get }
     /// Nil if these options ask for no run that has a report.
     var reportKind: Report.Kind? { get }
-    /// Files that only a finished run may replace.
-    var inputFiles: [String] { get }
 }
 
 extension ReportingCommand {
-    var inputFiles: [String] { [] }
-
     /// Writes reports that name the error, unless the run has written its own.
     func reportEarlyEnd(_ error: any Error, _ environment: Environment) throws {
         guard let reportKind, !ReportFlags.hasWritten else { return }
@@ -30,10 +25,10 @@ extension ReportingCommand {
             // Until the reports are written, only a signal can end a command without a message.
             report.isInterrupted = true
         }
-        let inputs = inputFiles.compactMap { try? InputFile.identity(of: $0) }
+        // Only a finished run may replace one of its inputs.
         let destinations = try reports.destinations(environment).filter { destination in
-            guard let path = destination.path, let file = try? InputFile.identity(of: path) else { return true }
-            return !inputs.contains(file)
+            guard let file = ReportFlags.file(of: destination, environment) else { return true }
+            return InputPaths.sources(of: file.path).isEmpty
         }
         try ReportFlags.write(report, to: destinations, environment)
     }
@@ -57,5 +52,4 @@ extension Proxy: ReportingCommand {
 
 extension ReportCommand: ReportingCommand {
     var reportKind: Report.Kind? { (try? Environment.ofProcess.isSet(dryRun, "dry-run")) == false ? .tests : nil }
-    var inputFiles: [String] { files }
 }

@@ -4,7 +4,7 @@ import MockCore
 import MockServer
 import Sockets
 
-/// `serve`, the default: runs the server until SIGTERM or SIGINT.
+/// `serve`, the default: runs the server until it is asked to stop.
 struct Serve: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "serve", abstract: "Run the server.")
 
@@ -59,7 +59,7 @@ struct Serve: ParsableCommand {
     func run() throws {
         let environment = Environment.ofProcess
         let options = try options(environment)
-        let readyFile = try environment.value(readyFile, "ready-file").map { ReadyFile(path: $0) }
+        let readyFile = try environment.path(readyFile, "ready-file").map { ReadyFile(path: $0) }
         try readyFile?.remove()
         if let parent = try environment.value(parent, "parent") { try ParentWatch.start(parent: parent) }
         if let threads = try environment.value(threads, "threads") {
@@ -71,8 +71,7 @@ struct Serve: ParsableCommand {
         DescriptorLimit.raise()
         try waitFor {
             let server = try await MockServer.startForCommand(options)
-            let signals = StopSignals { Task { try await server.stop() } }
-            defer { signals.cancel() }
+            StopRequest.handle { _ in Task { try await server.stop() } }
             do {
                 try readyFile?.write(server.baseURL)
             } catch {
@@ -106,8 +105,8 @@ struct Serve: ParsableCommand {
         if let value = try environment.value(host, "host") { options.host = value.name }
         if let value = try environment.value(port, "port") { options.port = value.number }
         try network.apply(to: &options, environment)
-        options.unixSocketPath = try environment.value(unixSocket, "unix-socket")
-        options.databasePath = try environment.value(database, "database")
+        options.unixSocketPath = try environment.path(unixSocket, "unix-socket")
+        options.databasePath = try environment.path(database, "database")
         guard options.databasePath != "" else { throw .cannotStart("--database: the path is empty") }
         try options.limitAccess(environment, noAdmin: noAdmin, adminToken: adminToken, hosts: allowedHost)
         try https.apply(to: &options, environment)

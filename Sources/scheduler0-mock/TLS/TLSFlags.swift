@@ -24,8 +24,8 @@ struct TLSFlags: ParsableArguments {
     /// Call this once the options have their host and allowed hosts, because a new certificate names them.
     func apply(to options: inout ServerOptions, _ environment: Environment) throws(CommandFailure) {
         let isOn = try environment.isSet(tls, "tls")
-        let keyFile = try environment.value(tlsKey, "tls-key")
-        if let file = try environment.value(tlsCert, "tls-cert") {
+        let keyFile = try environment.path(tlsKey, "tls-key")
+        if let file = try environment.path(tlsCert, "tls-cert") {
             do {
                 let identity = try TLSIdentity(certificateFile: file, keyFile: keyFile ?? file)
                 if !identity.isValidNow { options.logger.warning("\(file) has expired, or is not valid yet") }

@@ -1,0 +1,223 @@
+"""Every long-running command, with every way to stop it."""
+
+import contextlib
+import fcntl
+import json
+import os
+import shutil
+import signal
+import subprocess
+import termios
+import threading
+import time
+from pathlib import Path
+
+import pytest
+import requests
+from support.cluster_stand_in import KEY, gateway, rows
+from support.terminal import open_terminal
+
+from scheduler0_mock import Server
+
+REPORT = "--report=json=report.json"
+
+
+class Running:
+    """The program as the first process of a terminal."""
+
+    def __init__(self, command, hangup):
+        def attach():
+            signal.signal(signal.SIGINT, signal.SIG_DFL)
+            signal.signal(signal.SIGHUP, hangup)
+            fcntl.ioctl(0, termios.TIOCSCTTY, 0)
+
+        ours, theirs = open_terminal(200)
+        self.terminal, self.output = os.fdopen(ours, "r+b", buffering=0), b""
+        streams = {"stdin": theirs, "stdout": theirs, "stderr": theirs}
+        self.process = subprocess.Popen(command, **streams, start_new_session=True, preexec_fn=attach)
+        os.close(theirs)
+        self.deadline = threading.Timer(120, self.process.kill)
+        self.deadline.start()
+
+    def until(self, text):
+        while text.encode() not in self.output:
+            self.output += self.terminal.read(65536)
+        return self
+
+    def exit_code(self):
+        with contextlib.suppress(OSError):
+            while not self.terminal.closed and self.terminal.read(65536):
+                pass
+        return self.process.wait()
+
+
+@pytest.fixture
+def start(program, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    started = []
+
+    def run(*arguments, hangup=signal.SIG_DFL):
+        started.append(Running([program, *arguments], hangup))
+        return started[-1]
+
+    yield run
+    for each in started:
+        each.deadline.cancel()
+        each.process.kill()
+        each.process.wait()
+        each.terminal.close()
+
+
+# Each way to stop returns the signal that it causes.
+
+
+def ctrl_c(running):
+    running.terminal.write(b"\x03")
+    return signal.SIGINT
+
+
+def kill(running):
+    running.process.terminate()
+    return signal.SIGTERM
+
+
+def closed_terminal(running):
+    running.terminal.close()
+    return signal.SIGHUP
+
+
+def timeout(running):
+    kill(running)
+    time.sleep(0.01)  # Or the system would merge the two signals.
+    os.killpg(running.process.pid, signal.SIGTERM)
+    return signal.SIGTERM
+
+
+def npm_run(running):
+    ctrl_c(running)
+    time.sleep(0.01)
+    running.process.send_signal(signal.SIGINT)
+    return signal.SIGINT
+
+
+# Each command is started and stopped, and must have lost nothing.
+
+
+def serve(name, start, stop, _world):
+    running = start(name, "--port=0", "--database=dev.db", "--ready-file=url").until("listening")
+    requests.post(f"{Path('url').read_text()}/__admin/jobs", json={"spec": "@daily", "data": "fern"})
+    stop(running)
+    assert running.exit_code() == 0
+    with Server(database=Path(shutil.copy("dev.db", "copy.db")).resolve()) as copy:
+        assert [job["data"] for job in copy.world().state()["jobs"]] == ["fern"]
+
+
+def replay(name, start, stop, world):
+    Path("bug.json").write_text(json.dumps(world.call("GET", "recording")))
+    stop(running := start(name, "bug.json", "--serve").until("listening"))
+    assert running.exit_code() == 0
+
+
+def proxy(name, start, stop, world):
+    stop(running := start(name, "--url", world.url, "--listen=127.0.0.1:0", REPORT).until("proxying"))
+    assert running.exit_code() == 0
+    assert json.loads(Path("report.json").read_text())["findings"] == []
+
+
+def tail(name, start, stop, world):
+    number = stop(running := start(name, "--url", world.url).until("Following"))
+    assert running.exit_code() == -number
+
+
+def wrapper(name, start, stop, _world):
+    running = start(name, REPORT, "--", "sh", "-c", "echo $$ >pid; echo begun >/dev/tty; exec sleep 200")
+    number = stop(running.until("begun\r\n"))
+    assert running.exit_code() == 128 + number
+    assert json.loads(Path("report.json").read_text())["interrupted"]
+    assert not Path("/proc", Path("pid").read_text().strip()).exists()
+
+
+@contextlib.contextmanager
+def stalled(start, world, *command):
+    """Yields the command once it has created a project. It gets no further response until the event is set."""
+    has_project, waits, goes_on = threading.Event(), threading.Event(), threading.Event()
+
+    def respond(request):
+        if has_project.is_set():
+            waits.set()
+            goes_on.wait(120)
+        response = request.send(world.url)
+        if request.path.endswith("/projects") and response.status == 201:
+            has_project.set()
+        return response
+
+    with gateway(respond) as server:
+        running = start(*command, "--url", server.url, *KEY)
+        try:
+            assert waits.wait(120)
+            yield running, goes_on
+        finally:
+            goes_on.set()
+
+
+def suite(name, start, stop, world):
+    options = ["--only=projects", REPORT] if name == "contract" else ["--output=profile.json"]
+    with stalled(start, world, name, *options) as (running, goes_on):
+        stop(running)
+        goes_on.set()
+        assert running.exit_code() == 130
+    for account in world.state()["accounts"]:
+        assert "contract" not in json.dumps(rows(world.url, account["id"]))
+    assert os.listdir() == (["report.json"] if name == "contract" else [])
+
+
+COMMANDS = {
+    "serve": serve, "replay": replay, "proxy": proxy, "tail": tail, "exec": wrapper, "sweep": wrapper,
+    "contract": suite, "calibrate": suite,
+}
+
+
+@pytest.fixture(scope="module")
+def server():
+    with Server() as running:
+        yield running
+
+
+@pytest.fixture
+def world(server):
+    server.world().reset()
+    return server.world()
+
+
+@pytest.mark.parametrize("stop", [ctrl_c, kill, closed_terminal, timeout, npm_run])
+@pytest.mark.parametrize("name", COMMANDS)
+def test_a_stop_loses_nothing(name, stop, start, world):
+    COMMANDS[name](name, start, stop, world)
+
+
+def test_a_second_ctrl_c_ends_the_suite_without_its_clean_up(start, world):
+    with stalled(start, world, "contract", "--only=projects", REPORT) as (running, _):
+        ctrl_c(running)
+        ctrl_c(running.until("interrupt again"))
+        assert running.exit_code() == 130
+    assert os.listdir() == []
+
+
+def test_serve_obeys_nohup(start):
+    running = start("serve", "--port=0", "--ready-file=url", hangup=signal.SIG_IGN).until("listening")
+    closed_terminal(running)
+    assert start("status", "--url", Path("url").read_text()).exit_code() == 0
+
+
+@pytest.mark.parametrize("command", [["exec"], ["sweep", "--variant=webhook-twice"]], ids=["exec", "sweep"])
+def test_a_wrapper_and_its_command_obey_nohup(start, command):
+    running = start(*command, "--", "sh", "-c", "kill -HUP $PPID $$; sleep 0.1; exit 7", hangup=signal.SIG_IGN)
+    assert running.exit_code() == 7
+
+
+@pytest.mark.parametrize("no_color", ["", "1"])
+def test_the_suite_obeys_no_color(start, world, monkeypatch, no_color):
+    monkeypatch.setenv("TERM", "xterm")
+    monkeypatch.setenv("NO_COLOR", no_color)
+    running = start("contract", "--url", world.url, *KEY, "--only=health").until("GREEN")
+    assert (b"\x1b[32m" in running.output) == (not no_color)
