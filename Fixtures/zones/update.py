@@ -6,6 +6,7 @@
 A line is a zone: its names; the offset it began with, then `second offset` for each change of its clocks; the yearly
 rule in force after the last of them, if there is one: `standard daylight start end`. Offsets are seconds ahead of UTC,
 seconds count from 1970, start and end are `month.week.weekday/second` as in POSIX's TZ, by the clock that is left.
+The last part has `offset abbreviation` for each offset, with the abbreviation that was used last.
 """
 
 import pathlib
@@ -14,8 +15,8 @@ import struct
 from importlib import metadata, resources
 
 
-def offset_changes(file: bytes) -> "tuple[list[str], str]":
-    """The changes of offset in a TZif file (RFC 8536), and its footer."""
+def offset_changes(file: bytes) -> "tuple[list[str], str, dict[int, str]]":
+    """The changes of offset in a TZif file (RFC 8536), its footer, and the abbreviation of each offset."""
 
     def header(start: int) -> "tuple[int, ...]":
         assert file[start : start + 4] == b"TZif" and file[start + 4] >= ord("2")
@@ -38,13 +39,21 @@ def offset_changes(file: bytes) -> "tuple[list[str], str]":
         if offsets[kind] != offset or second == seconds[-1]:
             offset = offsets[kind]
             changes.append(f"{second} {offset}")
-    return changes, footer
+    letters = file[start + types * 6 :]
+    names = {offsets[kind]: letters[file[start + 6 * kind + 5] :].split(b"\0")[0].decode() for kind in [0, *kinds]}
+    return changes, footer, names | footer_abbreviations(footer)
 
 
 def seconds(time: str) -> int:
     sign = -1 if time.startswith("-") else 1
     hours, minutes, rest = ([int(part) for part in time.lstrip("+-").split(":")] + [0, 0])[:3]
     return sign * (hours * 3600 + minutes * 60 + rest)
+
+
+def footer_abbreviations(footer: str) -> "dict[int, str]":
+    parts = re.findall(r"(<[^>]+>|[A-Za-z]+)([-+]?[\d:]*)", footer.split(",")[0])
+    standard = -seconds(parts[0][1])
+    return {-seconds(time) if time else standard + 3600: name.strip("<>") for name, time in parts}
 
 
 def yearly_rule(footer: str) -> str:
@@ -66,8 +75,9 @@ def main() -> None:
     package = resources.files("tzdata")
     zones: "dict[str, list[str]]" = {}
     for name in sorted((package / "zones").read_text().split()):
-        changes, footer = offset_changes(package.joinpath("zoneinfo", *name.split("/")).read_bytes())
-        zones.setdefault(f"|{','.join(changes)}|{yearly_rule(footer)}", []).append(name)
+        changes, footer, abbreviations = offset_changes(package.joinpath("zoneinfo", *name.split("/")).read_bytes())
+        pairs = ",".join(f"{offset} {letters}" for offset, letters in abbreviations.items() if letters != "LMT")
+        zones.setdefault(f"|{','.join(changes)}|{yearly_rule(footer)}|{pairs}", []).append(name)
     lines = [f"# IANA time zones, tzdata {metadata.version('tzdata')}; see update.py"]
     lines += [" ".join(names) + rules for rules, names in zones.items()]
     (pathlib.Path(__file__).parent / "zones.txt").write_text("\n".join(lines) + "\n")

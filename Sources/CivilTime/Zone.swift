@@ -32,6 +32,11 @@ public struct Zone: Sendable {
         Int(table.period(at: instant.secondsRoundedDown).offsetSeconds)
     }
 
+    /// Returns the latest abbreviation of the offset at that instant, such as `EST` or `+0545`.
+    package func abbreviation(at instant: Instant) -> String {
+        table.abbreviations[offsetSeconds(at: instant)] ?? "LMT"
+    }
+
     /// Returns the local time at that instant, truncated to seconds.
     public func civil(at instant: Instant) -> CivilDateTime {
         let seconds = instant.secondsRoundedDown

@@ -2,11 +2,11 @@ private import CScheduler0Zones
 
 /// The embedded IANA database. `Fixtures/zones/update.py` generates it and documents its format.
 enum ZoneData {
-    /// Returns a zone's list of transitions and its yearly rule, both unparsed, or nil if the name is unknown.
-    static func line(of name: String) -> (changes: Substring, rule: Substring)? {
+    /// Returns a zone's transitions, yearly rule and abbreviations, all unparsed, or nil if the name is unknown.
+    static func line(of name: String) -> (changes: Substring, rule: Substring, abbreviations: Substring)? {
         guard let place = places[name] else { return nil }
         let parts = String(decoding: text[place], as: UTF8.self).split(separator: "|", omittingEmptySubsequences: false)
-        return (parts[1], parts[2])
+        return (parts[1], parts[2], parts[3])
     }
 
     static var names: some Sequence<String> { places.keys }

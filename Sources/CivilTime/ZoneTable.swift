@@ -2,12 +2,14 @@
 /// nanoseconds.
 final class ZoneTable: Sendable {
     let identifier: String
+    /// The latest abbreviation of each offset.
+    let abbreviations: [Int: String]
     /// The periods are sorted and contiguous.
     private let periods: [ZonePeriod]
     /// The Unix time at which the table ends. Later times are looked up in its last 400 years, which repeat.
     private let repeated: Int64
 
-    static let utc = ZoneTable(identifier: "UTC", changes: [(.min / 2, 0)], repeated: .max)
+    static let utc = ZoneTable(identifier: "UTC", changes: [(.min / 2, 0)], repeated: .max, abbreviations: [0: "UTC"])
 
     /// Nil unless the IANA database has exactly that name.
     convenience init?(identifier: String) {
@@ -27,10 +29,17 @@ final class ZoneTable: Sendable {
                 changes.append(change)
             }
         }
-        self.init(identifier: identifier, changes: changes, repeated: repeated)
+        var abbreviations: [Int: String] = [:]
+        for pair in line.abbreviations.split(separator: ",").map({ $0.split(separator: " ") }) {
+            if let offset = Int(pair[0]) { abbreviations[offset] = String(pair[1]) }
+        }
+        self.init(identifier: identifier, changes: changes, repeated: repeated, abbreviations: abbreviations)
     }
 
-    private init(identifier: String, changes: [(second: Int64, offset: Int64)], repeated: Int64) {
+    private init(
+        identifier: String, changes: [(second: Int64, offset: Int64)], repeated: Int64, abbreviations: [Int: String]
+    ) {
+        self.abbreviations = abbreviations
         self.identifier = identifier
         self.repeated = repeated
         var latestLocalTime = Int64.min / 2

@@ -34,7 +34,10 @@ struct Firing<Source: JobSource> {
                 }
             }
         }
-        for call in calls { try launch(call.runs) }
+        for var call in calls {
+            if call.runs.count > 1 { try source.willShare(&call.runs) }
+            try launch(call.runs)
+        }
         try source.close()
         return runs.count
     }
@@ -157,9 +160,13 @@ struct Firing<Source: JobSource> {
         try schedules.end(
             run, next: planned, lastRun: outcome == nil ? run.lastRun : run.runAt,
             lastOutcome: outcome ?? run.lastOutcome)
-        if let planned { return try source.planned(planned, after: run) }
-        try engine.noteStopped(run.jobID, of: source)
-        if next == nil { try source.retire(run) }
+        if let planned {
+            try source.planned(planned, after: run)
+        } else {
+            try engine.noteStopped(run.jobID, of: source)
+            if next == nil { try source.retire(run) }
+        }
+        try source.finished(run)
     }
 
     /// Leaves the run to its executor. Unless the advance waits for the report, the next run is planned at once.
@@ -170,6 +177,7 @@ struct Firing<Source: JobSource> {
         }
         let next = following(run)
         try schedules.end(run, next: next, lastRun: run.lastRun, lastOutcome: run.lastOutcome)
+        try source.finished(run)
         guard next == nil else { return }
         try engine.noteStopped(run.jobID, of: source)
         try source.retire(run)

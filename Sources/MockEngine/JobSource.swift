@@ -29,6 +29,8 @@ package protocol JobSource: AnyObject {
     /// Whether the job may have another attempt or another run.
     func goesOn(_ run: Run<Job>) -> Bool
     func attempt(_ run: Run<Job>) throws -> Attempt
+    /// Tells the source that these runs are about to share a webhook. It may change their order.
+    func willShare(_ runs: inout [Run<Job>]) throws
     /// Builds the one webhook that these runs share.
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery
     /// The quota that this job's runs count against, or nil if there is none.
@@ -55,6 +57,8 @@ package protocol JobSource: AnyObject {
     func planned(_ next: Instant, after run: Run<Job>) throws
     /// Tells the source that the job has no further run.
     func retire(_ run: Run<Job>) throws
+    /// Tells the source that the run is over, after `planned` or `retire`.
+    func finished(_ run: Run<Job>) throws
     /// Stores what the batch has accumulated, such as its use of quotas.
     func close() throws
 }
@@ -62,6 +66,8 @@ package protocol JobSource: AnyObject {
 extension JobSource {
     package func name(of job: Int64) throws -> JSON { .int(job) }
     package func worker(of job: Job) -> Int64? { nil }
+    package func willShare(_ runs: inout [Run<Job>]) throws {}
+    package func finished(_ run: Run<Job>) throws {}
 }
 
 /// Caches a value for all jobs with the same schedule, because worlds have many jobs but few distinct schedules.

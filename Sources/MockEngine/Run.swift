@@ -29,7 +29,7 @@ package struct Run<Job> {
     package var fault: AppliedFault<RunFault>?
     /// Whether it was started by hand. Such a run is never retried.
     package internal(set) var isManual = false
-    package let job: Job
+    package var job: Job
 
     package init(_ row: Row, job: Job) {
         let row = row.named(RunColumn.self)

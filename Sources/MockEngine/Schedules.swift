@@ -110,6 +110,18 @@ package struct Schedules {
             """, [instant, state, source, job])
     }
 
+    /// Replaces what the job's next run knows about earlier ones.
+    package func setHistory(job: Int64, version: Int64, lastRun: Instant?, lastOutcome: Outcome?) throws {
+        try db.run(
+            "UPDATE schedules SET version = ?, last_run = ?, last_state = ? WHERE source = ? AND job_id = ?",
+            [version, lastRun, lastOutcome?.rawValue, source, job])
+    }
+
+    /// The jobs whose current run has failed at least once.
+    package func retrying() throws -> [Int64] {
+        try db.all("SELECT job_id FROM schedules WHERE source = ? AND attempt > 0", [source]) { $0[0] as Int64 }
+    }
+
     /// An SQL join that adds the column `last_run` to a query of jobs whose number is in `column`.
     package static func lastRunJoin(source: Int64, on column: String) -> String {
         "LEFT JOIN schedules ON source = \(source) AND job_id = \(column)"

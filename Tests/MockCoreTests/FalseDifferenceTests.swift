@@ -69,7 +69,11 @@ import WireJSON
         }
     }
 
-    @Test(arguments: Quirk.allCases.filter { $0.facts.isReported && $0.facts.evidence != .flask && !$0.isWarningOnly })
+    /// Only a server retries a test invocation, so the recorded timelines test that warning.
+    @Test(
+        arguments: Quirk.allCases.filter {
+            $0.facts.isReported && $0.facts.evidence != .flask && !$0.isWarningOnly && $0 != .testInvokeRetries
+        })
     func aReportedDifferenceShowsInTheBehaviour(_ quirk: Quirk) throws {
         let scenario = try world(for: quirk)
         _ = try scenario.meet(quirk)

@@ -1,3 +1,4 @@
+import CivilTime
 import MockCore
 import Testing
 import WireJSON
@@ -33,7 +34,7 @@ extension TestWorld {
         "\(call(method, target, body, as: headers, raw: raw).status)"
     }
 
-    private func update(_ job: Int64, _ members: JSONObject) -> HTTPResponse {
+    func update(_ job: Int64, _ members: JSONObject) -> HTTPResponse {
         var body: JSONObject = ["modifiedBy": "t", "projectId": 123]
         for member in members { body[member.key] = member.value.isNull ? nil : member.value }
         return call("PUT", "/jobs/\(job)", .object(body))
@@ -43,7 +44,7 @@ extension TestWorld {
 
     private func fired(_ duration: String) throws -> String { try advance(by: duration)["fired"]?.text ?? "" }
 
-    private func localExecutor() -> JSON {
+    func localExecutor() -> JSON {
         call("POST", "/local-executors", ["name": "l", "command": "true", "createdBy": "t"]).data["id"] ?? 0
     }
 
@@ -193,7 +194,7 @@ extension TestWorld {
 
         // Lists and logs
         case .orderByModifiedByFails: return status("GET", "/jobs?orderBy=modified_by")
-        case .executorListErrorsAreServerErrors: return status("GET", "/executors?limit=0")
+        case .executorListErrorsAreServerErrors: return status("GET", "/executors?orderBy=name")
         case .emptyListUnchecked: return status("GET", "/executors?limit=0", as: Self.theOperator(in: "456"))
         case .negativeLimitBreaksOff: return status("GET", "/executions?limit=-1")
         case .emptyExecutorListIsShort: return call("GET", "/executors", as: Self.theOperator(in: "456")).text
@@ -245,6 +246,66 @@ extension TestWorld {
             return call("GET", "/ai/settings").data["openai_api_key"]?.text ?? ""
         case .settingsWithoutModel: return "\(call("GET", "/ai/settings").data["model"] == nil)"
 
+        // Stored values
+        case .datesKeepOffset: return get(soundJob(["startDate": "2026-01-01T10:00:00+01:00"])).text
+        case .tiesByAscendingId:
+            let job: JSON = ["projectId": 123, "timezone": "UTC", "spec": "@daily"]
+            call("POST", "/jobs", [job, job])
+            return call("GET", "/jobs").text
+        case .projectsLoseAuthors: return call("GET", "/projects/123").text
+        case .updateSkipsZeroValues: return update(soundJob(["retryMax": 2]), ["retryMax": 0]).text
+        case .updateStoresReadOnlyFields: return update(soundJob(), ["createdBy": "other"]).text
+        case .testJobsAreBare: return call("POST", "/executors/456/test-invoke").text
+        case .tasksEchoJobs:
+            let task = call("POST", "/jobs", [["projectId": 123, "timezone": "UTC", "spec": "@daily"]]).data
+            return call("GET", "/async-tasks/\(task.stringValue ?? "")").text
+        case .modelNamesKeepSpaces:
+            call(
+                "PUT", "/ai/settings",
+                ["openai_api_key": "k", "active_models": [["provider": "openai", "model": "o3 "]]])
+            return call("GET", "/ai/settings").text
+
+        // Unchecked input
+        case .zeroIsAValue: return "\(update(soundJob(), ["executorId": 0]).status)"
+        case .updateChecksAdminScope:
+            let key = call("POST", "/credentials", ["createdBy": "t", "scopes": ["write"]]).data
+            let plain = Self.theOperator(in: "123") + [("X-Act-As-API-Key", key["apiKey"]?.stringValue ?? "")]
+            return status(
+                "PUT", "/credentials/\(key["id"]?.text ?? "")", ["modifiedBy": "t", "scopes": ["admin"]], as: plain)
+        case .deletingTwiceSucceeds:
+            return (1...2).map { _ in status("DELETE", "/executors/456", ["deletedBy": "t"]) }.joined()
+        case .negativeRetriesAccepted: return accepts(["retryMax": -1])
+        case .negativeOffsetsUnchecked: return status("GET", "/jobs?offset=-1")
+        case .unknownAccountsUnchecked: return status("GET", "/projects", as: Self.theOperator(in: "99"))
+        case .unknownFeaturesRemoved: return status("DELETE", "/accounts/123/feature", ["featureId": 99])
+        case .trailingTextIgnored: return status("PUT", "/accounts/123", raw: #"{"name":"n"}}"#)
+        case .anyPathIsRestored: return status("POST", "/cluster/restore", ["filePath": "../no-such-backup.db"])
+
+        // Runs
+        case .outcomesHaveNoIdentity, .runsAfterEndDate:
+            let job = soundJob(["endDate": "2026-01-01T12:00:00Z"])
+            return try fired("P3D") + "\(log(job))"
+        case .attemptsKeepTheirRequest, .finishedJobsAreRewritten:
+            _ = control("PUT", "executors/456/outcomes", ["outcomes": [], "then": "failure"])
+            let job = soundJob(["spec": nil, "retryMax": 2])
+            try advance(by: "PT9H1S")
+            call("DELETE", "/jobs/\(job)", ["deletedBy": "t"])
+            try advance(by: "PT1M")
+            return "\(log(job)) \(get(job).text)"
+        case .quotaCheckedAfterAttempt, .featureThreeRequeuesJobs:
+            change(["executionCount": 1])
+            let job = soundJob()
+            try advance(by: "P3D")
+            call("PUT", "/accounts/123/feature", ["featureId": 3])
+            return try fired("P1D") + "\(log(job))"
+        case .testInvokeRetries:
+            _ = control("PUT", "settings", ["deliveries": "live"])
+            let body: JSON = ["job": ["retryMax": 1]]
+            let request = HTTPRequest(
+                method: "POST", path: "/api/v1/executors/456/test-invoke", headers: Self.key, body: body.serialized())
+            guard case .webhook(let webhook) = world.handle(request, wall: wall) else { return "" }
+            return "\(world.retry(webhook, calls: 1, took: .zero) != nil)"
+
         // Reports and backups
         case .reportedJobsStayActive, .reportTimesNeedOffset:
             let executor = localExecutor()
@@ -275,7 +336,9 @@ extension TestWorld {
         case .errorObjects: return call("GET", "/accounts/99", as: Self.theOperator).text
         case .doubleBody: return call("PUT", "/jobs/1").text
         case .zeroDates: return call("GET", "/jobs/\(soundJob())").text
-        case .patchNeedsTrigger, .schedulerNeverRecovers, .endlessCronSearch, .unusualClockChanges: return ""
+        case .patchNeedsTrigger, .schedulerNeverRecovers, .endlessCronSearch, .unusualClockChanges,
+            .finishedJobsCrashServer:
+            return ""
         case .noAllowHeader: return "\(call("PATCH", "/jobs").headers.count)"
         }
     }

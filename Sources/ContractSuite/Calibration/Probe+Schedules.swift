@@ -72,9 +72,7 @@ extension Prober {
         guard try await read("/jobs/\(job())").field("startDate").instant == Instant(rfc3339: Self.start) else {
             throw Calibration.Result(.unrecognized, "the server does not keep startDate, so an active job might run")
         }
-        let executor = try await executor([
-            "type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "POST", "command": "",
-        ])
+        let executor = try await deadWebhookExecutor()
         let id = try await job(["status": "active", "startDate": .string(start), "executorId": .int(executor)])
         guard let run = try await plannedRuns(of: id, until: { !$0.isEmpty }).min() else {
             throw Calibration.Result(.inconclusive, "the execution log shows no planned run for a new job")

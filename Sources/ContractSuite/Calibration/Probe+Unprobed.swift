@@ -25,6 +25,18 @@ extension Probe {
             .explains(
                 row: 106, "only account 1 can read the task of a backup",
                 [.init("backups: an admin key can *", .wrongStatus(404))]),
+        undecided("update-checks-admin-scope", "never probed: it asks for the scope admin"),
+        undecided("model-names-keep-spaces", "never probed: it replaces the account's AI settings"),
+        undecided("unknown-features-removed", "never probed: it removes a feature of the account"),
+        undecided("any-path-is-restored", "never probed: a restore replaces the cluster's data"),
+        undecided("finished-jobs-crash-server", "never probed: the server would not start again"),
+        undecided("feature-three-requeues-jobs", "never probed: adding feature 3 can crash the server"),
+        undecided("quota-checked-after-attempt", "needs an exhausted execution quota"),
+        undecided("outcomes-have-no-identity", "needs a job that runs"),
+        undecided("runs-after-end-date", "needs a job that runs"),
+        undecided("attempts-keep-their-request", "needs a job that runs and calls a receiver"),
+        undecided("finished-jobs-are-rewritten", "needs a job that runs and calls a receiver"),
+        undecided("test-invoke-retries", "needs a receiver that counts its calls"),
         undecided("patch-needs-trigger", "concerns Flask-APScheduler"),
         undecided("scheduler-never-recovers", "concerns Flask-APScheduler"),
     ]

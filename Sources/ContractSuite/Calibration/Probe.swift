@@ -10,7 +10,8 @@ struct Probe: Sendable {
     /// server out of service.
     static let all: [Probe] = Array(
         [
-            emptyLists, formats, credentials, executors, jobRules, jobUpdates, schedules, lists, prompts, cluster,
+            emptyLists, formats, credentials, executors, jobRules, jobUpdates, storedValues, uncheckedInput, schedules,
+            lists, prompts, cluster,
             closedConnections, withoutExperiment,
         ].joined())
 

@@ -57,7 +57,7 @@ final class Prober {
         return id
     }
 
-    private func project() async throws -> Int64 {
+    func project() async throws -> Int64 {
         if let ownProject { return ownProject }
         let body: JSON = ["name": .string(test.unique()), "description": "calibration", "createdBy": author]
         let created = try id(of: await send("POST", "/projects", body).required(201))
@@ -86,6 +86,13 @@ final class Prober {
 
     func executor(_ changes: JSONObject = [:]) async throws -> Int64 {
         try id(of: await postExecutor(changes).required(201))
+    }
+
+    /// An executor with a webhook at which nothing can listen.
+    func deadWebhookExecutor() async throws -> Int64 {
+        try await executor([
+            "type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "POST", "command": "",
+        ])
     }
 
     func deletedExecutor() async throws -> Int64 {

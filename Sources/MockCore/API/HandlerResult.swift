@@ -25,16 +25,18 @@ public struct Wait: Sendable {
 public struct PendingWebhook: Sendable {
     public let delivery: Delivery
     /// Stores any effects of the webhook's result, and builds the response.
-    let finish: @Sendable (Engine, WebhookResult) throws -> HTTPResponse
+    var finish: @Sendable (Engine, WebhookResult) throws -> HTTPResponse
+    /// How often the real server would repeat the webhook after a failure: see `World.retry`.
+    var retryMax: Int64 = 0
 }
 
 /// The result of sending a `PendingWebhook`.
 public struct WebhookResult: Sendable {
-    let succeeded: Bool
+    package let succeeded: Bool
     /// The reason why the delivery failed.
     let reason: String
     /// The duration in real time. It is never stored, because the world's state must be deterministic.
-    let took: Span
+    package var took: Span
     /// The webhook's ID in the delivery log.
     let id: Int64
 

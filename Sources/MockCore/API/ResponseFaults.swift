@@ -60,17 +60,17 @@ extension Engine {
         }
         switch ask() {
         case .response(let response): return .response(changed(response, subject, triggered: faults.triggered))
-        case .webhook(let webhook):
+        case .webhook(var webhook):
             // These values are captured now, because the faults may change while the webhook is in flight.
             let triggered = faults.triggered
             let began = generation
-            return .webhook(
-                PendingWebhook(delivery: webhook.delivery) { engine, result in
-                    var response = try webhook.finish(engine, result)
-                    response.operation = operation
-                    return engine.generation == began
-                        ? engine.changed(response, subject, triggered: triggered) : response
-                })
+            webhook.finish = { [finish = webhook.finish] engine, result in
+                var response = try finish(engine, result)
+                response.operation = operation
+                return engine.generation == began
+                    ? engine.changed(response, subject, triggered: triggered) : response
+            }
+            return .webhook(webhook)
         case let answer:
             // The request will be handled again, and must not count twice against a fault.
             faults = before

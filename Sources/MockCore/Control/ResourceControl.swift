@@ -15,7 +15,7 @@ package enum ResourceControl {
         }
         let projects = try rows("projects", StoredProject.columns) { StoredProject($0).json(api.quirks) }
         let credentials = try rows("credentials", StoredCredential.columns) {
-            StoredCredential($0).members(api.quirks).json
+            StoredCredential($0).members(api).json
         }
         let executors = try rows("executors", StoredExecutor.columns) { StoredExecutor($0).members(api).json }
         return ControlResponse.json(["projects": projects, "executors": executors, "credentials": credentials])

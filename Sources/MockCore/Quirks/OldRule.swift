@@ -33,6 +33,8 @@ enum OldRule {
     case nestedTriggersGetAllJobDefaults
     /// A world whose seed had no System account never got one.
     case systemAccountStaysMissing
+    /// The quirks were as they had been read in the server's source, without what running it has added and corrected.
+    case quirksAsRead
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -44,6 +46,7 @@ enum OldRule {
         case .restoresForgetBackups, .noReportOrBackupQuirks: 2
         case .sinksHaveOneAddress, .noLenientGoTimes, .runsOfOneInstantMerge: 3
         case .nestedTriggersIgnoreJobDefaults, .systemAccountStaysMissing: 4
+        case .quirksAsRead: 5
         }
     }
 }
@@ -53,7 +56,14 @@ extension WorldOptions {
 
     /// The quirks of the release whose rules this world follows.
     var knownQuirks: Set<Quirk> {
-        guard usesOldRule(.noReportOrBackupQuirks) else { return Quirk.all }
-        return Quirk.all.filter { $0.rawValue < Quirk.reportedJobsStayActive.rawValue }
+        guard usesOldRule(.quirksAsRead) else { return Quirk.all }
+        let firstUnknown: Quirk = usesOldRule(.noReportOrBackupQuirks) ? .reportedJobsStayActive : .strictTimeWindows
+        return Set(Quirk.allCases.prefix(firstUnknown.rawValue))
+    }
+
+    /// The quirks that are switched by name. Those that the replayed release did not know are off, and do not warn.
+    var quirkSwitches: [String: Bool] {
+        guard usesOldRule(.quirksAsRead) else { return quirks }
+        return Quirk.all.subtracting(knownQuirks).reduce(into: quirks) { $0[$1.name] = false }
     }
 }

@@ -18,7 +18,7 @@ public struct QuirkFacts: Sendable {
 
     fileprivate init(
         _ rows: [Int], _ documents: String, server: String, instead: String, isReported: Bool = true,
-        evidence: QuirkEvidence = .source
+        evidence: QuirkEvidence = .observed
     ) {
         self.rows = rows
         self.documents = documents
@@ -43,46 +43,51 @@ extension Quirk {
                 [74, 76], "A recurring job without startDate first runs at the next time that matches its spec.",
                 server: "The job runs immediately and then follows its spec. startDate is set to the creation time.",
                 instead: "Send a startDate that matches the spec.",
-                evidence: .sourceUnlike2024("the first run follows the spec"))
+                evidence: .unlike2024("the first run follows the spec"))
         case .firstRunAtStartDate:
             QuirkFacts(
                 [75], "A recurring job follows its spec from startDate on.",
                 server: "The first run is at startDate, even if that time does not match the spec.",
                 instead: "Send a startDate that matches the spec.",
-                evidence: .sourceUnlike2024("it ignores startDate and endDate"))
+                evidence: .unlike2024("it ignores startDate and endDate"))
         case .zuluDatesAreLocal:
             QuirkFacts(
                 [73], "A date that ends in Z is in UTC.",
-                server: "The date is read as local time in the job's time zone, and shifted again by every PUT.",
+                server: "The date is read as local time in the job's time zone. `+00:00` is stored as Z, so the "
+                    + "next PUT moves it.",
                 instead: "Send dates with the offset of the job's time zone: `2026-01-01T09:00:00-05:00`.")
         case .plannedRunStays:
             QuirkFacts(
                 [77], "Changing a job's dates or time zone takes effect immediately.",
-                server: "The run that is already scheduled does not move. The change applies to later runs.",
+                server: "The run that is already scheduled does not move, and a new startDate affects no run at "
+                    + "all.",
                 instead: "To reschedule a job, delete it and create a new one.")
         case .idleJobsStayIdle:
             QuirkFacts(
                 [78], "A reactivated job runs again.",
-                server: "A job that became due while it was inactive never runs again.",
+                server: "A job that was created inactive, or became due while it was inactive or had a local "
+                    + "executor, does not run until the server restarts.",
                 instead: "Create a new job instead of reactivating an inactive one.")
         case .retriesOfRetries:
             QuirkFacts(
                 [82, 83], "A failed run is retried up to retryMax times, and every attempt is logged.",
-                server: "A run has up to retryMax + 1 attempts (one for a one-time job). Each makes up to "
-                    + "retryMax + 1 webhook calls and logs one execution.",
+                server: "A run has up to retryMax + 1 attempts (one for a one-time job). Each makes up to retryMax "
+                    + "+ 1 webhook calls and logs one execution. From the second, lastExecutionStatus is "
+                    + "`failed`.",
                 instead:
                     "Make the receiver idempotent, keep retryMax small, and do not count calls by failed executions.",
-                evidence: .sourceUnlike2024("it has no retryMax and does not retry a 500"))
+                evidence: .unlike2024("it has no retryMax and does not retry a 500"))
         case .attemptsArePaid:
             QuirkFacts(
                 [84], "Each run counts once against the account's execution quota.",
-                server: "Each attempt counts, including retries.",
+                server: "Each attempt counts, but not each of its webhook calls.",
                 instead: "Leave room in the execution quota for retries.")
         case .executionsNeverRenewed:
             QuirkFacts(
                 [86], "The execution quota is renewed every month, at nextResetDate.",
-                server: "The quota is never renewed. At 0, all jobs of the account stay inactive.",
-                instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.")
+                server: "The quota is never renewed, and the jobs that it stops stay inactive.",
+                instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.",
+                evidence: .source)
         case .noLeases:
             QuirkFacts(
                 [92], "A local executor renews a lease with each pull. A run that no executor pulled fails.",
@@ -92,7 +97,8 @@ extension Quirk {
             QuirkFacts(
                 [79], "lastExecutionDate is the time of a job's last run.",
                 server: "lastExecutionDate is always `0001-01-01T00:00:00Z`.",
-                instead: "Read the last run from GET /executions.", isReported: false,
+                instead: "Read dateCreated from GET /executions with `state=success` or `state=failed`.",
+                isReported: false,
                 evidence: .run)
         case .executorRequired:
             QuirkFacts(
@@ -109,7 +115,7 @@ extension Quirk {
                 [43], "startDate and endDate may be in the past.",
                 server: "A new job with a past date is rejected with 400.",
                 instead: "Send a startDate and endDate in the future.",
-                evidence: .sourceUnlike2024("it accepts past dates"))
+                evidence: .unlike2024("it accepts past dates"))
         case .datesNeedOffset:
             QuirkFacts(
                 [72], "Dates without a UTC offset or a time are not mentioned.",
@@ -137,21 +143,22 @@ extension Quirk {
         case .deletedJobsReadable:
             QuirkFacts(
                 [69], "A deleted job returns 404.",
-                server: "GET still returns the job, with deletedBy set. A second DELETE returns 204.",
+                server: "GET still returns the job, with deletedBy and dateModified. It has no status, or `deleted` "
+                    + "if its project was deleted. A second DELETE returns 204.",
                 instead: "Treat a job that has deletedBy as deleted.",
-                evidence: .sourceUnlike2024("it returns 404"))
+                evidence: .unlike2024("it returns 404"))
         case .deletedJobsComeBack:
             QuirkFacts(
                 [70], "A deleted job cannot be updated.",
                 server: "PUT restores the deleted job.",
                 instead: "Do not send PUT for a job that may have been deleted.",
-                evidence: .sourceUnlike2024("it returns 404"))
+                evidence: .unlike2024("it returns 404"))
         case .deletedOwnersAccepted:
             QuirkFacts(
                 [71], "A job cannot refer to a deleted project or executor.",
                 server: "Such a job is accepted.",
                 instead: "Check that the project and the executor exist before creating a job.",
-                evidence: .sourceUnlike2024("it rejects a deleted project"))
+                evidence: .unlike2024("it rejects a deleted project"))
         case .systemAccountUnchecked:
             QuirkFacts(
                 [94], "Jobs are validated in every account.",
@@ -163,7 +170,7 @@ extension Quirk {
                 server:
                     "A GET that had to wait returns state 1 or state 2 with empty output and a dateCreated in year 1.",
                 instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isReported: false,
-                evidence: .run)
+                evidence: .runIn2024)
         case .unknownExecutorIsZero:
             QuirkFacts(
                 [24], "GET returns 404 for an unknown executor.",
@@ -237,7 +244,7 @@ extension Quirk {
                 [3], "A new credential's secret is in apiSecret.",
                 server: "The secret is only in plaintextSecret.",
                 instead: "Read the secret from plaintextSecret.", isReported: false,
-                evidence: .sourceUnlike2024("it returns apiSecret on every read"))
+                evidence: .unlike2024("it returns apiSecret on every read"))
         case .unknownCredentialIsBadRequest:
             QuirkFacts(
                 [46], "An unknown credential returns 404.",
@@ -261,7 +268,7 @@ extension Quirk {
                 [57], "A body of `null` is read as an empty object.",
                 server: "Updating a job, or creating or updating a project, closes the connection without a response.",
                 instead: "Send a JSON object as the body.",
-                evidence: .sourceUnlike2024("it responds normally"))
+                evidence: .unlike2024("it responds normally"))
         case .orderByModifiedByFails:
             QuirkFacts(
                 [29], "Lists can be ordered by modified_by.",
@@ -270,8 +277,8 @@ extension Quirk {
         case .executorListErrorsAreServerErrors:
             QuirkFacts(
                 [59], "GET /executors returns 400 or 429 for an invalid query.",
-                server: "An invalid query returns 500.",
-                instead: "Keep limit between 1 and 100, and order only by documented columns.")
+                server: "An invalid orderBy or orderByDirection returns 500.",
+                instead: "Order only by documented columns.")
         case .emptyListUnchecked:
             QuirkFacts(
                 [60], "An invalid limit or order is rejected.",
@@ -280,13 +287,14 @@ extension Quirk {
         case .emptyExecutorListIsShort:
             QuirkFacts(
                 [61], "An empty executor list has total, offset, limit and executors.",
-                server: "The response has only limit.",
-                instead: "Treat a missing list as empty.", isReported: false)
+                server: "Every page omits a total or offset of 0, and an empty list.",
+                instead: "Treat a missing list as empty, and a missing number as 0.", isReported: false)
         case .emptyPageIsNull:
             QuirkFacts(
                 [62, 63], "A list without rows is `[]`.",
-                server: "Empty lists of executions and features are `null`.",
-                instead: "Treat null as an empty list.", isReported: false)
+                server: "It is `[]` there too. With this quirk, an empty execution log is `null`.",
+                instead: "Treat null as an empty list.", isReported: false,
+                evidence: .refuted)
         case .fiftyExecutionsAPage:
             QuirkFacts(
                 [15], "GET /executions returns 10 rows by default.",
@@ -306,13 +314,14 @@ extension Quirk {
             QuirkFacts(
                 [67], "retentionMonths counts calendar months.",
                 server: "Each month counts as 30 days.",
-                instead: "Allow the retention cut-off to differ by a few days.")
+                instead: "Allow the retention cut-off to differ by a few days.",
+                evidence: .source)
         case .cleanupRetiresJobs:
             QuirkFacts(
                 [68], "Cleaning up old logs only deletes logs.",
-                server: "If the account has more executions left than its monthly quota, all its jobs are also "
-                    + "deactivated.",
-                instead: "Check the status of your jobs after a log clean-up.")
+                server: "All jobs of the account are also deactivated if the executions left plus the rows of the "
+                    + "log exceed the monthly quota. One planned run in a new account is enough.",
+                instead: "Do not clean up the log of an account that has active jobs.")
         case .negativeLimitBreaksOff:
             QuirkFacts(
                 [65], "GET /executions rejects a negative limit.",
@@ -332,7 +341,8 @@ extension Quirk {
             QuirkFacts(
                 [96], "A prompt's size is validated first.",
                 server: "Quota and credits are checked before the size.",
-                instead: "Validate a prompt's size before sending it.")
+                instead: "Validate a prompt's size before sending it.",
+                evidence: .source)
         case .blankPromptsPass:
             QuirkFacts(
                 [97], "A prompt of only whitespace returns 400.",
@@ -395,7 +405,8 @@ extension Quirk {
         case .zeroDates:
             QuirkFacts(
                 [30, 80], "An unset date is null or omitted.",
-                server: "An unset date is `0001-01-01T00:00:00Z`, and empty fields are omitted.",
+                server: "An unset date is `0001-01-01T00:00:00Z`, and empty fields are omitted, such as `archived` "
+                    + "if it is false.",
                 instead: "Treat a date in year 1 as unset, and a missing field as empty.", isReported: false,
                 evidence: .run)
         case .noAllowHeader:
@@ -428,7 +439,7 @@ extension Quirk {
                 [], "A daily job runs once a day.",
                 server: "A job runs twice when the clocks go back and its local time occurs twice.",
                 instead: "Schedule the job outside the repeated hour or in UTC, or deduplicate runs in the receiver.",
-                evidence: .run)
+                evidence: .runIn2024)
         case .strictTimeWindows:
             QuirkFacts(
                 [], "In a request for send times, working hours may cross midnight, end at `24:00` and name `Monday`.",
@@ -447,7 +458,7 @@ extension Quirk {
                 [], "A spec that never matches, such as 30 February, is harmless.",
                 server: "The job is accepted, and the search for its next run keeps a CPU core busy.",
                 instead: "Do not send a spec that has no next run. To disable a job, delete it.",
-                evidence: .run)
+                evidence: .runIn2024)
         case .unusualClockChanges:
             QuirkFacts(
                 [], "A job follows its spec in every time zone.",
@@ -469,9 +480,10 @@ extension Quirk {
         case .reportedJobsStayActive:
             QuirkFacts(
                 [], "A local executor's one-time job becomes inactive when its result is reported.",
-                server: "The job stays active, and every pull lists it again.",
+                server: "The job stays active, and every pull lists it again. So does a recurring job after its "
+                    + "endDate.",
                 instead: "Let the worker remember the one-time jobs that it has run, or delete them.",
-                isReported: false, evidence: .inferred("a report only adds log rows and lowers the quota"))
+                isReported: false)
         case .reportTimesNeedOffset:
             QuirkFacts(
                 [], "A time without an offset in a local executor's report is in UTC.",
@@ -488,7 +500,151 @@ extension Quirk {
                 [106], "The task of a backup or restore belongs to the account that started it.",
                 server: "The task belongs to account 1. With any other account in the header, reading it returns 404.",
                 instead: "Start the task and read it with the operator's login and `X-Account-ID: 1`.",
-                isReported: false)
+                isReported: false,
+                evidence: .source)
+        case .datesKeepOffset:
+            QuirkFacts(
+                [107], "Dates are returned in UTC.",
+                server: "The dates of jobs and reports keep the offset and decimals that were sent, and jobs are "
+                    + "sorted by that text. Run times have the offset of the job's time zone.",
+                instead: "Parse dates with their offset, and compare and sort them as instants.", isReported: false)
+        case .tiesByAscendingId:
+            QuirkFacts(
+                [108], "A descending list begins with the newest row.",
+                server: "Equal values are listed by ascending ID. The jobs of one request have the same "
+                    + "dateCreated. An aggregated webhook is in ID order too.",
+                instead: "Send `orderBy=id` where the order matters.", isReported: false)
+        case .projectsLoseAuthors:
+            QuirkFacts(
+                [109], "A project has createdBy, modifiedBy and dateModified.",
+                server: "None of them is stored. The response to a write only repeats those that were sent.",
+                instead: "Recognise a project by its ID or name.", isReported: false)
+        case .updateSkipsZeroValues:
+            QuirkFacts(
+                [110], "PUT /jobs/{id} stores every field that is sent.",
+                server: "A retryMax of 0 is ignored, and so is timezoneOffset without timezone.",
+                instead: "To turn retries off, create a new job. Send timezoneOffset together with timezone.")
+        case .updateStoresReadOnlyFields:
+            QuirkFacts(
+                [111], "PUT /jobs/{id} ignores createdBy and dateModified.",
+                server: "Both are stored as they were sent.",
+                instead: "Leave createdBy and dateModified out of a PUT.", isReported: false)
+        case .zeroIsAValue:
+            QuirkFacts(
+                [112], "An ID or a lifetime of 0 counts as absent.",
+                server: "expiresInSeconds 0 means 5 minutes. An ID of 0 is unknown: 403 for a job's new executorId, "
+                    + "400 for the filter projectId, and 404 for a new feature.",
+                instead: "Leave an unset number out instead of sending 0.")
+        case .updateChecksAdminScope:
+            QuirkFacts(
+                [113], "PUT /credentials/{id} ignores scopes.",
+                server: "The scope admin is rejected with 403 unless the caller has it.",
+                instead: "Leave scopes out of a PUT.")
+        case .testJobsAreBare:
+            QuirkFacts(
+                [114], "The job of a test invocation has the fields of a stored job.",
+                server: "It has no id, projectId or startDate unless they were sent. `age` counts back from now, "
+                    + "not from executionTime.",
+                instead: "Send every field of the job that your handler reads.", isReported: false)
+        case .deletingTwiceSucceeds:
+            QuirkFacts(
+                [115], "A deleted credential or executor returns 404.",
+                server: "Deleting it again, or archiving a deleted credential, returns 204.",
+                instead: "Do not use DELETE to find out whether a row exists.")
+        case .tasksEchoJobs:
+            QuirkFacts(
+                [116], "A task's input is the request, and its output has the stored jobs.",
+                server: "Both have the validated jobs, with any read-only fields that were sent. An unsent "
+                    + "startDate is in year 1.",
+                instead: "Take only the IDs from a task's output, and read the jobs.", isReported: false)
+        case .negativeRetriesAccepted:
+            QuirkFacts(
+                [117], "A negative retryMax is rejected with 400.",
+                server: "It is stored.",
+                instead: "Send a retryMax of 0 or more.")
+        case .modelNamesKeepSpaces:
+            QuirkFacts(
+                [118], "The names in active_models are trimmed.",
+                server: "They are stored with their spaces.",
+                instead: "Trim a model's name before sending it.", isReported: false)
+        case .negativeOffsetsUnchecked:
+            QuirkFacts(
+                [119], "A negative offset is rejected with 400.",
+                server: "The request fails with 500. GET /executions returns the first page.",
+                instead: "Send an offset of 0 or more.")
+        case .unknownAccountsUnchecked:
+            QuirkFacts(
+                [120], "An unknown account is rejected with 400 or 404.",
+                server: "For the operator its lists are empty, removing its features succeeds, and other writes and "
+                    + "its AI usage fail with 500.",
+                instead: "Check that the account exists with GET /accounts/{id}.")
+        case .unknownFeaturesRemoved:
+            QuirkFacts(
+                [121], "Removing an unknown feature returns 404.",
+                server: "The request returns 204.",
+                instead: "Take the IDs of features from GET /features.")
+        case .trailingTextIgnored:
+            QuirkFacts(
+                [122], "A body is exactly one JSON value, and a missing one returns 400.",
+                server: "Accounts and AI settings ignore any text after the first value. AI settings without a body "
+                    + "return 422.",
+                instead: "Send exactly one JSON object.")
+        case .anyPathIsRestored:
+            QuirkFacts(
+                [123], "Only a file in the backup folder can be restored.",
+                server: "Any path is accepted. If the file is not a database, the server drops all tables and "
+                    + "crashes. In the mock the task only fails.",
+                instead: "Restore only a file that a backup has written.")
+        case .outcomesHaveNoIdentity:
+            QuirkFacts(
+                [124], "A success or failure in the log has the uniqueId and the time of its run.",
+                server: "Its uniqueId is empty, its lastExecutionDatetime is in year 1, and its "
+                    + "nextExecutionDatetime is the job's startDate. Rows that a local executor reports keep "
+                    + "their values.",
+                instead: "Filter by `state=success` or `state=failed`, and read dateCreated, which is the end of the "
+                    + "attempt.", isReported: false)
+        case .finishedJobsCrashServer:
+            QuirkFacts(
+                [125], "A finished one-time job can be activated again.",
+                server: "The server then crashes at every start. Adding feature 3 activates all jobs of the "
+                    + "account, and crashes it at once.",
+                instead: "Create a new job instead. Delete finished one-time jobs before adding feature 3.")
+        case .runsAfterEndDate:
+            QuirkFacts(
+                [126], "A job does not run after its endDate.",
+                server: "endDate is checked only after an attempt, so the job runs once more unless it ends exactly "
+                    + "on a run. No attempt follows one that ends after endDate.",
+                instead: "Set endDate to the exact time of the last run. To end a job sooner, delete it.")
+        case .attemptsKeepTheirRequest:
+            QuirkFacts(
+                [127], "Pausing, deleting or changing a job affects its next retry.",
+                server: "An attempt makes all its calls with the body and URL of the first.",
+                instead: "Let the handler check that the work is still wanted, and return 2xx if it is not.")
+        case .finishedJobsAreRewritten:
+            QuirkFacts(
+                [128], "A job can be changed or deleted during its last run.",
+                server: "After that run the job is stored as it was before, but inactive and with a dateModified. A "
+                    + "change is lost, and a deleted job returns.",
+                instead: "Let the handler create a new job instead, and delete a finished job only once it is "
+                    + "inactive.")
+        case .quotaCheckedAfterAttempt:
+            QuirkFacts(
+                [129], "Jobs stop when the execution quota reaches 0.",
+                server: "Jobs stop only after an attempt that finds the quota at 0. A top-up before then saves "
+                    + "them, and a new job still runs once.",
+                instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.")
+        case .featureThreeRequeuesJobs:
+            QuirkFacts(
+                [130], "Adding feature 3 only adds executions and activates jobs.",
+                server: "All jobs are planned again and marked as modified by `system`. A job that the quota had "
+                    + "stopped sends the lastExecutionDateTime of its first run again, so a handler may discard "
+                    + "the run as a repeat.",
+                instead: "Replace jobs that the quota has stopped with new ones.")
+        case .testInvokeRetries:
+            QuirkFacts(
+                [131], "A test invocation calls the executor once.",
+                server: "A failed call is repeated up to retryMax times, 5 s apart, before the response is sent.",
+                instead: "Leave retryMax out of a test invocation.")
         }
     }
 }

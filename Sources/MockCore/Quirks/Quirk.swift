@@ -110,14 +110,49 @@ public enum Quirk: Int, CaseIterable, Sendable {
     // Send times
     case strictTimeWindows
 
+    // Responses, continued
+    case datesKeepOffset
+    case tiesByAscendingId
+    case projectsLoseAuthors
+    case updateSkipsZeroValues
+    case updateStoresReadOnlyFields
+    case zeroIsAValue
+    case updateChecksAdminScope
+    case testJobsAreBare
+    case deletingTwiceSucceeds
+    case tasksEchoJobs
+    case negativeRetriesAccepted
+    case modelNamesKeepSpaces
+    case negativeOffsetsUnchecked
+    case unknownAccountsUnchecked
+    case unknownFeaturesRemoved
+    case trailingTextIgnored
+    case anyPathIsRestored
+    case outcomesHaveNoIdentity
+
+    // Runs, continued
+    case finishedJobsCrashServer
+    case runsAfterEndDate
+    case attemptsKeepTheirRequest
+    case finishedJobsAreRewritten
+    case quotaCheckedAfterAttempt
+    case featureThreeRequeuesJobs
+    case testInvokeRetries
+
     /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
-    package var isWarningOnly: Bool { self == .endlessCronSearch || self == .unusualClockChanges }
+    package var isWarningOnly: Bool {
+        [.endlessCronSearch, .unusualClockChanges, .finishedJobsCrashServer].contains(self)
+    }
+
+    /// Whether the running server did not have the quirk. No profile has it, but it can be switched on by name.
+    package var isRefuted: Bool { facts.evidence == .refuted }
 
     /// Whether the sweep's variant `real-server` switches the quirk on. The others would fail tests of correct code,
     /// which may rely on how the default profile ends a one-time job, sets the clock back or shows a backup's task.
     package var isSwept: Bool { ![.reportedJobsStayActive, .restoreKeepsClock, .backupsBelongToSystem].contains(self) }
 
-    static let all = Set(allCases)
+    /// The quirks of the real server.
+    static let all = Set(allCases.filter { !$0.isRefuted })
 
     /// The name in options, headers and lists, such as `cron-seconds-first`.
     public var name: String { Self.names[rawValue] }

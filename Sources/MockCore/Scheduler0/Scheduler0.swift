@@ -53,7 +53,7 @@ final class Scheduler0 {
         options = api.options
         document = api.document
         shared = SharedState(api.options)
-        shared.quirks = Quirk.all.filter { api.differences.switches[$0.name] != false }
+        shared.quirks = Quirk.all.filter(api.expects)
         shared.forwarding = api.shared.forwarding
         timetables = TimetableCache(quirks: shared.quirks)
         quotaCounts = api.quotaCounts

@@ -35,6 +35,34 @@ enum Scheduler0Tables {
         CREATE TABLE nodes (id INTEGER PRIMARY KEY, node_address TEXT NOT NULL, client_address TEXT NOT NULL);
         """
 
+    /// What the real server's responses show beyond instants and IDs. The texts are those of `WrittenDate`, and
+    /// `batch_id` is the first job of the request that created a job.
+    static let writtenDatesAndBatches = """
+        ALTER TABLE jobs ADD COLUMN start_text TEXT;
+        ALTER TABLE jobs ADD COLUMN end_text TEXT;
+        ALTER TABLE jobs ADD COLUMN batch_id INTEGER;
+        ALTER TABLE executions ADD COLUMN last_text TEXT;
+        ALTER TABLE executions ADD COLUMN next_text TEXT;
+        ALTER TABLE executions ADD COLUMN job_timezone TEXT;
+        ALTER TABLE executions ADD COLUMN job_start TEXT;
+        """
+
+    /// See `Attempts`. The table has every column of `jobs`.
+    static let attempts = """
+        CREATE TABLE attempts (
+            id INTEGER PRIMARY KEY REFERENCES jobs(id) ON DELETE CASCADE, account_id INTEGER NOT NULL,
+            project_id INTEGER NOT NULL REFERENCES projects(id), executor_id INTEGER REFERENCES executors(id),
+            spec TEXT NOT NULL, data TEXT NOT NULL, start_date INTEGER, end_date INTEGER, timezone TEXT NOT NULL,
+            timezone_offset INTEGER NOT NULL, retry_max INTEGER NOT NULL, status TEXT NOT NULL,
+            created_by TEXT NOT NULL, modified_by TEXT, deleted_by TEXT,
+            date_created INTEGER NOT NULL, date_modified INTEGER, date_deleted INTEGER,
+            start_text TEXT, end_text TEXT, batch_id INTEGER,
+            webhook_url TEXT NOT NULL, webhook_method TEXT NOT NULL, webhook_secret TEXT,
+            run_time INTEGER NOT NULL, earlier_attempts INTEGER NOT NULL, last_call INTEGER NOT NULL,
+            shared_with INTEGER
+        );
+        """
+
     /// The total of each list, which triggers maintain.
     private static let counts = """
         CREATE TABLE live_counts (

@@ -8,6 +8,8 @@ struct StateTable {
         let kind: Kind
         /// The default for a missing field, or nil if the field is required.
         let otherwise: Default?
+        /// Whether a saved state has the field only if it has a value.
+        var omitsNull = false
     }
 
     enum Kind {
@@ -62,6 +64,11 @@ struct StateTable {
     /// A column for a balance or a number that a client chose, which may be any non-negative `Int64`.
     static func amount(_ key: String, _ otherwise: Default? = .zero) -> Column {
         column(key, .int(0...Int64.max), otherwise)
+    }
+
+    /// A column that is null in most rows.
+    static func rare(_ key: String, _ kind: Kind) -> Column {
+        Column(key: key, column: snakeCase(key), kind: kind, otherwise: .null, omitsNull: true)
     }
 
     static func column(

@@ -56,7 +56,10 @@ final class StateStream {
 
     private static func json(_ row: Row, of table: StateTable) -> JSON {
         var object = JSONObject()
-        for (index, column) in table.columns.enumerated() { object.append(column.key, json(row, index, column.kind)) }
+        for (index, column) in table.columns.enumerated() {
+            let value = json(row, index, column.kind)
+            if !(column.omitsNull && value.isNull) { object.append(column.key, value) }
+        }
         return .object(object)
     }
 

@@ -52,9 +52,9 @@ extension World {
     /// The names of the quirks that the variant `real-server` does not change.
     package var fixedQuirks: [String] {
         let options = scheduler0.options
-        let chosen = options.chosenQuirks
-        return Quirk.allCases.filter { !$0.isSwept || chosen.contains($0) || options.quirks[$0.name] == false }.map(
-            \.name)
+        let free = options.knownQuirks.subtracting(options.chosenQuirks)
+        let fixed = Quirk.allCases.filter { !$0.isSwept || !free.contains($0) || options.quirks[$0.name] == false }
+        return fixed.map(\.name)
     }
 
     package var hasDeletedOtherJobs: Bool { scheduler0.quirkState.otherJobs.values.contains { !$0.deleted.isEmpty } }

@@ -32,6 +32,9 @@ public final class World {
                 .init(mark: "4 platform credits, nodes", sql: [Scheduler0Tables.credits, Scheduler0Tables.nodes]),
                 .init(mark: "5 outcomes of calls", sql: [FlaskTables.outcomes]),
                 .init(mark: "6 quota stops", sql: [Scheduler0Tables.quotaStops]),
+                .init(
+                    mark: "7 written dates, batches, attempts",
+                    sql: [Scheduler0Tables.writtenDatesAndBatches, Scheduler0Tables.attempts]),
             ]))
     }
 
@@ -146,9 +149,11 @@ public final class World {
     public func takeDeliveries() -> [Delivery] { engine.deliveries.takeOutbox() }
 
     /// Copies a webhook for resending, with the current time and the faults that apply now.
-    public func again(_ delivery: Delivery) -> Delivery {
+    public func again(_ delivery: Delivery) -> Delivery { again(delivery, at: engine.clock.latest) }
+
+    func again(_ delivery: Delivery, at time: Instant) -> Delivery {
         var copy = delivery
-        copy.cause.at = engine.clock.latest
+        copy.cause.at = time
         copy.headers = delivery.headers.map { $0.name == Delivery.timeHeader ? ($0.name, "\(copy.cause.at)") : $0 }
         (copy.fault, copy.cause.faults) = (nil, [])
         (copy.copies, copy.isCopy) = (nil, false)

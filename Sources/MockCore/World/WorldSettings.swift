@@ -80,7 +80,7 @@ extension World {
     func use(_ options: WorldOptions) {
         shared.quirks = options.chosenQuirks
         scheduler0.use(options)
-        shared.differences.switches = options.quirks
+        shared.differences.switches = options.quirkSwitches
         (flask.zone, flask.login, flask.settings) = (options.flaskTimezone, options.flaskAuth, options.flask)
         flask.nestedTriggerDefaults = options.nestedTriggerDefaults
     }

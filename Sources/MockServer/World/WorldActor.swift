@@ -229,9 +229,9 @@ actor WorldActor {
     }
 
     private func complete(_ webhook: PendingWebhook) async -> HTTPResponse {
-        let completed = await deliverNow(webhook.delivery)
+        let result = await webhook.send(through: self, waits: followsClock)
         defer { worldChanged() }
-        return world.finish(webhook, WebhookResult(completed), wall: wall)
+        return world.finish(webhook, result, wall: wall)
     }
 
     /// Starts what the world has launched, as far as the limits allow. Each outcome goes back as soon as it is in, so a

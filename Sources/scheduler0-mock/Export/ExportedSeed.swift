@@ -33,7 +33,7 @@ struct ExportedSeed: Sendable {
         secrets = SecretRemoval(in: projects + executors + jobs, keepsData: keepsData)
         var projects = projects.map { JSON.object(project($0)) }
         var executors = executors.map { JSON.object(executor($0)) }
-        let jobs = jobs.map { JSON.object(job($0)) }
+        let jobs = Self.markingBatches(jobs.map { job($0) })
         notes += secrets.notes
         projects += placeholders("project", for: jobs, besides: projects).map { .object(copy($0, ["name"])) }
         executors += placeholders("executor", for: jobs, besides: executors).map { .object(executor($0)) }
@@ -74,6 +74,18 @@ struct ExportedSeed: Sendable {
             return text.hasPrefix("9999") ? "9999-12-31T23:59:59Z" : ""
         }
         return text.utf8.contains(0) ? .string(text.replacing("\0", with: "\u{FFFD}")) : value
+    }
+
+    /// The jobs of one request have the same dateCreated, which decides their order in lists.
+    private static func markingBatches(_ jobs: [JSONObject]) -> [JSON] {
+        var firstIDs: [String: JSON] = [:]
+        return jobs.map { job in
+            var job = job
+            guard let created = job["dateCreated"]?.stringValue else { return .object(job) }
+            job["batchId"] = firstIDs[created]
+            firstIDs[created] = firstIDs[created] ?? job["id"]
+            return .object(job)
+        }
     }
 
     private mutating func placeholders(_ kind: String, for jobs: [JSON], besides rows: [JSON]) -> [JSON] {

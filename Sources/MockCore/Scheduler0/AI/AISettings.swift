@@ -20,7 +20,8 @@ enum AISettings {
             members.add("provider", stored?.provider ?? stored?.activeModels.first?["provider"]?.stringValue ?? "")
             members.add("model", stored?.model ?? stored?.activeModels.first?["model"]?.stringValue ?? "")
         }
-        members.add("active_models", .array(stored?.activeModels ?? []))
+        let models = stored?.activeModels ?? []
+        if !(models.isEmpty && request.api.hasAsObserved(.zeroDates)) { members.add("active_models", .array(models)) }
         for name in keyNames where stored?.keys[name] != nil { members.add(name, "•") }
         if let region = stored?.region, !region.isEmpty { members.add("bedrock_region", region) }
         members.add("date_created", orNull: stored?.dateCreated)
@@ -29,7 +30,8 @@ enum AISettings {
     }
 
     private static func update(_ request: Request) throws -> HTTPResponse {
-        let json = try request.json()
+        if request.body == nil { try request.api.refuse(.trailingTextIgnored, .settingsBodyRequired) }
+        let json = try (try? request.streamedBody?.get()) ?? request.json()
         if json.isNull { throw Problem.bodyRequired(second: nil) }
         let fields = try Fields(json, structName: "AISettings")
         let account = try request.accountID
@@ -82,14 +84,16 @@ enum AISettings {
         }
         return try elements.enumerated().map { index, element in
             let item = try Fields(element, structName: "AIModel")
-            guard let provider = try item.text("provider")?.trimmed else {
+            guard let provider = try item.text("provider") else {
                 throw Problem.settingsInvalid("active_models[\(index)]: provider is required")
             }
-            guard let model = try item.text("model")?.trimmed else {
+            guard let model = try item.text("model") else {
                 throw Problem.settingsInvalid("active_models[\(index)]: model is required")
             }
-            try check(provider: provider, model: model, place: index, keys: keys)
-            return ["provider": .string(provider), "model": .string(model)]
+            try check(provider: provider.trimmed, model: model.trimmed, place: index, keys: keys)
+            let sent: JSON = ["provider": .string(provider), "model": .string(model)]
+            let trimmed: JSON = ["provider": .string(provider.trimmed), "model": .string(model.trimmed)]
+            return sent != trimmed && request.api.markTriggered(.modelNamesKeepSpaces) ? sent : trimmed
         }
     }
 
@@ -159,7 +163,9 @@ struct StoredAISettings {
     /// The models that handle prompts, in the order in which they are tried.
     var models: [AIModel] {
         let active = activeModels.compactMap { entry in
-            entry["provider"]?.stringValue.map { AIModel(provider: $0, named: entry["model"]?.stringValue) }
+            entry["provider"]?.stringValue.map {
+                AIModel(provider: $0.trimmed, named: entry["model"]?.stringValue?.trimmed)
+            }
         }
         return active.isEmpty ? provider.map { [AIModel(provider: $0, named: model)] } ?? [] : active
     }

@@ -125,8 +125,9 @@ enum Accounts {
 
     /// `executionCount` is the remaining quota, not the number of runs so far. Read in source: server-behaviour 9.3.
     private static func executionCount(_ request: Request) throws -> HTTPResponse {
-        let id = try pathAccount(request)
-        request.api.quirkState.fewerExecutions.reportCount(request.api, account: id)
+        let id = try pathID(request)
+        try mustHaveCounts(id, request)
+        try Quota(api: request.api, db: request.db).reportCount(account: id)
         reportSpentTokens(id, request)
         let json = try request.db.first(
             "SELECT \(countColumns) FROM accounts WHERE id = ?",
@@ -147,13 +148,14 @@ enum Accounts {
     private static func increaseExecutionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         let count = try accountFields(request).uint("count") ?? 0
-        try mustExist(id, request)
-        request.api.quirkState.fewerExecutions.reportCount(request.api, account: id)
+        try mustHaveCounts(id, request)
+        try Quota(api: request.api, db: request.db).reportCount(account: id)
         return .success(["newExecutionCount": .int(try add(count, to: "execution_count", of: id, request))])
     }
 
     private static func tokens(_ request: Request) throws -> HTTPResponse {
-        let id = try pathAccount(request)
+        let id = try pathID(request)
+        try mustHaveCounts(id, request)
         reportSpentTokens(id, request)
         return .success(["tokens": .int(try request.db.count("SELECT tokens FROM accounts WHERE id = ?", [id]))])
     }
@@ -163,7 +165,7 @@ enum Accounts {
         guard let amount = try accountFields(request).uint("amount"), amount > 0 else {
             throw Problem.amountNotPositive
         }
-        try mustExist(id, request)
+        try mustHaveCounts(id, request)
         reportSpentTokens(id, request)
         return .success(["newBalance": .int(try add(amount, to: "tokens", of: id, request))])
     }
@@ -186,7 +188,8 @@ enum Accounts {
     }
 
     private static func usage(_ request: Request) throws -> HTTPResponse {
-        let id = try pathAccount(request)
+        let id = try pathID(request)
+        try mustExist(id, request, onRealServer: .ownerMissing.withType)
         let prompt = try AIQuota(.prompt, account: id, request).reported(to: request)
         let classify = try AIQuota(.classify, account: id, request).reported(to: request)
         return .success([
@@ -205,9 +208,20 @@ enum Accounts {
         return id
     }
 
-    static func mustExist(_ id: Int64, _ request: Request) throws {
+    static func exists(_ id: Int64, _ request: Request) throws -> Bool {
         if id == systemID { try provideSystemAccount(api: request.api, db: request.db) }
-        guard try level(of: id, request.db) != nil else { throw Problem.accountUnknown }
+        return try level(of: id, request.db) != nil
+    }
+
+    /// - Parameter onRealServer: The later error of a handler that does not look for the account.
+    static func mustExist(_ id: Int64, _ request: Request, onRealServer: Problem? = nil) throws {
+        if try exists(id, request) { return }
+        if let onRealServer { try request.api.refuse(.unknownAccountsUnchecked, onRealServer) }
+        throw Problem.accountUnknown
+    }
+
+    private static func mustHaveCounts(_ id: Int64, _ request: Request) throws {
+        try mustExist(id, request, onRealServer: .accountCountUnknown(id))
     }
 
     /// The account ID in the path. This does not check that the account exists, because the body is validated first.
@@ -227,7 +241,7 @@ enum Accounts {
     /// Invalid bodies of `/accounts` are refused with 400, not 422. Read in source: server-behaviour 9.1.
     static func accountFields(_ request: Request) throws -> Fields {
         do {
-            guard let sent = request.body else { throw Problem.accountBodyRequired }
+            guard let sent = request.streamedBody else { throw Problem.accountBodyRequired }
             return try Fields(try sent.get(), structName: "Account", refusesAsAccount: true)
         } catch let error as JSONError {
             throw Problem.accountSyntax(error)

@@ -40,39 +40,54 @@ enum Features {
 
     private static func add(_ request: Request) throws -> HTTPResponse {
         let account = try Accounts.pathID(request)
-        let feature = try feature(request)
-        try Accounts.mustExist(account, request)
+        let id = try featureID(request)
+        if id == 0 { try request.api.refuse(.zeroIsAValue, .featureUnknown(0), at: "/featureId") }
+        guard let feature = Feature(rawValue: id) else {
+            throw id == 0 ? Problem.featureIDRequired : .featureUnknown(id)
+        }
+        try Accounts.mustExist(account, request, onRealServer: .ownerMissing.withType)
         try give(feature, to: account, request)
         return .success(["featureId": .int(feature.rawValue)], status: 201)
     }
 
     private static func remove(_ request: Request) throws -> HTTPResponse {
         let account = try Accounts.pathID(request)
-        let feature = try feature(request)
-        try Accounts.mustExist(account, request)
-        try request.db.run(
-            "DELETE FROM account_features WHERE account_id = ? AND feature_id = ?", [account, feature.rawValue])
+        let id = try featureID(request)
+        guard id > 0 else { throw Problem.featureIDRequired }
+        let message = "the real server returns 204 for the unknown feature \(id)"
+        guard
+            Feature(rawValue: id) != nil
+                || request.api.isOnElseReport(.unknownFeaturesRemoved, when: .status(204), message)
+        else { throw Problem.featureUnknown(id) }
+        try checkRemoval(from: account, success: 204, request)
+        try request.db.run("DELETE FROM account_features WHERE account_id = ? AND feature_id = ?", [account, id])
         return .noContent
     }
 
     private static func addAll(_ request: Request) throws -> HTTPResponse {
-        let account = try Accounts.pathAccount(request)
+        let account = try Accounts.pathID(request)
+        try Accounts.mustExist(account, request, onRealServer: .ownerMissing.withType)
         for feature in Feature.allCases { try give(feature, to: account, request) }
         return .success(["message": "All features added successfully"])
     }
 
     private static func removeAll(_ request: Request) throws -> HTTPResponse {
-        let account = try Accounts.pathAccount(request)
+        let account = try Accounts.pathID(request)
+        try checkRemoval(from: account, success: 200, request)
         try request.db.run("DELETE FROM account_features WHERE account_id = ?", [account])
         return .success(["message": "All features removed successfully"])
     }
 
-    private static func feature(_ request: Request) throws -> Feature {
-        guard let id = try Accounts.accountFields(request).uint("featureId"), id > 0 else {
-            throw Problem.featureIDRequired
+    private static func featureID(_ request: Request) throws -> Int64 {
+        try Accounts.accountFields(request).uint("featureId") ?? 0
+    }
+
+    private static func checkRemoval(from account: Int64, success: Int, _ request: Request) throws {
+        if try Accounts.exists(account, request) { return }
+        let message = "the real server returns \(success) for the unknown account \(account)"
+        guard request.api.isOnElseReport(.unknownAccountsUnchecked, when: .status(success), message) else {
+            throw Problem.accountUnknown
         }
-        guard let feature = Feature(rawValue: id) else { throw Problem.featureUnknown(id) }
-        return feature
     }
 
     /// Feature 3 adds its executions each time it is granted, and reactivates the account's jobs.
@@ -82,6 +97,6 @@ enum Features {
             [account, feature.rawValue])
         guard feature == .executions100KPerMonth else { return }
         try Accounts.add(Accounts.featuredExecutions, to: "execution_count", of: account, request)
-        try Planner(api: request.api, db: request.db).activateAll(ofAccount: account)
+        try AccountJobs(api: request.api, db: request.db, account: account).activate()
     }
 }

@@ -36,6 +36,10 @@ struct Backup {
 
     /// The file is validated first, so that an invalid backup changes nothing.
     func restore(_ task: StoredTask) throws {
+        // `any-path-is-restored` accepts the request, but the mock never reads outside its folder.
+        guard folder.contains(task.file) else {
+            return try queue.fail(task, Problem.backupOutsideFolder(task.file).message)
+        }
         let path = folder.url(task.file).path
         guard FileManager.default.fileExists(atPath: path) else {
             return try queue.fail(task, "backup file does not exist: \(path)")

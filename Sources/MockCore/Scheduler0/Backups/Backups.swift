@@ -19,12 +19,17 @@ enum Backups {
 
     /// The Go client 1.4.0 sends `{"destPath": "…"}` to this endpoint.
     private static func backupToFile(_ request: Request) throws -> HTTPResponse {
-        try start(AsyncTasks.backup, file: try path(request, ["destPath"]), message: "backup initiated", request)
+        let file = try path(request, ["destPath"])
+        guard isInFolder(file, request) else { throw Problem.backupOutsideFolder(file) }
+        return try start(AsyncTasks.backup, file: file, message: "backup initiated", request)
     }
 
     /// The body names the file in `filePath`. The Go client 1.4.0 uses `backupPath` instead.
     private static func restore(_ request: Request) throws -> HTTPResponse {
         let file = try path(request, ["filePath", "backupPath"])
+        let message = "the real server accepts any path, and loses its data if the file is not a database"
+        guard isInFolder(file, request) || request.api.isOnElseReport(.anyPathIsRestored, when: .status(202), message)
+        else { throw Problem.backupOutsideFolder(file) }
         return try start(AsyncTasks.restore, file: file, message: "restore initiated", request)
     }
 
@@ -36,10 +41,11 @@ enum Backups {
             do { return try fields.text(name) } catch { throw Problem.invalidRequestBody }
         }
         guard let path = values.compactMap(\.self).first else { throw Problem.backupPathRequired }
-        guard BackupFolder(request.api.options.backupDirectory).contains(path) else {
-            throw Problem.backupOutsideFolder(path)
-        }
         return path
+    }
+
+    private static func isInFolder(_ path: String, _ request: Request) -> Bool {
+        BackupFolder(request.api.options.backupDirectory).contains(path)
     }
 
     private static func start(_ service: String, file: String, message: String, _ request: Request) throws

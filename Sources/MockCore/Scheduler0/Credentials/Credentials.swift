@@ -24,12 +24,12 @@ enum Credentials {
             """, page.arguments(try request.accountID), StoredCredential.init)
         return page.response(
             total: total, plural: "credentials",
-            rows.map { $0.members(request.api.quirks).json })
+            rows.map { $0.members(request.api).json })
     }
 
     private static func get(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
-        return .success(try find(id, request).members(request.api.quirks).json)
+        return .success(try find(id, request).members(request.api).json)
     }
 
     // MARK: Create
@@ -38,7 +38,7 @@ enum Credentials {
         let fields = try request.fields("Credential")
         let archived = try fields.bool("archived") ?? false
         let scopeNames = try fields.strings("scopes") ?? []
-        let lifetime = lifetime(try fields.int("expiresInSeconds"))
+        let lifetime = lifetime(try fields.int("expiresInSeconds"), request.api)
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
         let scopes = try scopes(scopeNames, request)
         let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM credentials")
@@ -54,7 +54,7 @@ enum Credentials {
                 scopes.map(\.rawValue).joined(separator: ","), archived, request.now + lifetime, createdBy,
                 request.now,
             ])
-        var members = try find(id, request).members(request.api.quirks)
+        var members = try find(id, request).members(request.api)
         members.add("plaintextSecret", secret)
         // The Go client 1.4.0 reads the secret under this name. Documented: sdk-behaviour 7.3.
         if request.apiLevel == .v1_0, !request.api.markTriggered(.plaintextSecretOnly) {
@@ -65,9 +65,12 @@ enum Credentials {
 
     /// The lifetime is 90 days by default, and is clamped to between 5 minutes and 90 days.
     /// Read in source: server-behaviour 4.2, POST expiry.
-    private static func lifetime(_ seconds: Int64?) -> Span {
+    private static func lifetime(_ seconds: Int64?, _ api: Scheduler0) -> Span {
         let maxSeconds: Int64 = 90 * 86_400
-        guard let seconds, seconds != 0 else { return .seconds(maxSeconds) }
+        let message = "on the real server the credential expires after 5 minutes"
+        guard let seconds, seconds != 0 || api.isOnElseReport(.zeroIsAValue, at: "/expiresInSeconds", message) else {
+            return .seconds(maxSeconds)
+        }
         return .seconds(min(max(seconds, 300), maxSeconds))
     }
 
@@ -99,19 +102,24 @@ enum Credentials {
         let archived = try fields.bool("archived") ?? false
         let apiKey = try fields.text("apiKey")
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
+        if fields.value("scopes")?.arrayValue?.contains("admin") == true, !request.caller.may(.admin) {
+            try request.api.refuse(.updateChecksAdminScope, .adminGrantRefused, at: "/scopes")
+        }
         guard let stored = try StoredCredential.find(id: id, account: request.accountID, in: request.db) else {
             throw Problem.credentialUpdateUnknown
         }
         if let apiKey, apiKey != stored.apiKey { throw Problem.apiKeyImmutable }
         try change(
             "archived = ?, modified_by = ?, date_modified = ?", [archived, modifiedBy, request.now, id], request)
-        return .success(try find(id, request).members(request.api.quirks).json)
+        return .success(try find(id, request).members(request.api).json)
     }
 
     private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy", empty: .invalidDeleteBody)
-        _ = try find(id, request)
+        guard try StoredCredential.find(id: id, account: request.accountID, in: request.db) != nil else {
+            return try request.deleteAgain(id, from: "credentials", else: .credentialUnknown)
+        }
         try change("archived = 1, deleted_by = ?, date_deleted = ?", [deletedBy, request.now, id], request)
         return .noContent
     }
@@ -121,7 +129,7 @@ enum Credentials {
         let archivedBy = try request.signature("archivedBy", empty: .invalidDeleteBody)
         if try request.accountID == Accounts.systemID { throw Problem.systemCredential }
         guard try StoredCredential.find(id: id, account: request.accountID, in: request.db) != nil else {
-            throw Problem.credentialArchiveUnknown
+            return try request.deleteAgain(id, from: "credentials", else: .credentialArchiveUnknown)
         }
         try change("archived = 1, archived_by = ?, date_modified = ?", [archivedBy, request.now, id], request)
         return .noContent

@@ -63,10 +63,10 @@ struct StoredCredential {
     }
 
     /// The credential's fields in a response, without the secret. Read in source: server-behaviour 3.1.
-    func members(_ quirks: Set<Quirk>) -> ObjectBuilder {
-        var members = ObjectBuilder(quirks)
+    func members(_ api: Scheduler0) -> ObjectBuilder {
+        var members = ObjectBuilder(api.quirks)
         members.add("id", id)
-        members.add("archived", archived)
+        if archived || !api.hasAsObserved(.zeroDates) { members.add("archived", archived) }
         members.add("apiKey", apiKey)
         members.add("dateCreated", dateCreated)
         members.add("accountId", accountID)

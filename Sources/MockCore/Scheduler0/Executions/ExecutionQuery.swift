@@ -1,5 +1,6 @@
 import CivilTime
 import Scheduler0API
+import WireJSON
 
 /// Filters, order and page of `GET /executions`, read in the order of the real server.
 /// Read in source: server-behaviour 7.1. Documented: limit 10 when absent.
@@ -8,6 +9,8 @@ struct ExecutionQuery {
     private(set) var arguments: [any StoredValue]
     let limit: Int64
     let offset: Int64
+    /// The offset in the response. The real server turns a negative one into a large unsigned number.
+    let echoedOffset: JSON
     let orderClause: String
     /// The differences to report, each only if more than `rows` rows match the query.
     private let differences: [(quirk: Quirk, rows: Int64, message: String)]
@@ -20,7 +23,9 @@ struct ExecutionQuery {
     init(_ request: Request) throws {
         let call = request.call
         arguments = [try request.accountID]
-        offset = try Self.number(call, "offset", invalid: "offset") ?? 0
+        let sentOffset = try Self.offset(request)
+        offset = max(0, sentOffset)
+        echoedOffset = sentOffset < 0 ? .bigNumber("\(UInt64(bitPattern: sentOffset))") : .int(sentOffset)
         if let text = call.query("limit"), let number = Int64(text), number < 0 {
             try request.api.breakOff(.negativeLimitBreaksOff)
         }
@@ -34,7 +39,9 @@ struct ExecutionQuery {
         let column = try Self.column(call)
         let (inMock, onRealServer) = Self.directions(call)
         let direction = request.has(.orderDirectionIgnored) ? onRealServer : inMock
-        orderClause = "\(column) \(direction), id \(direction)"
+        // Each row has its own dateCreated on the real server, so those never tie.
+        let ties = column != "date_created" && request.has(.tiesByAscendingId) ? "ASC" : direction
+        orderClause = "\(Self.sortKey(column, request)) \(direction), id \(ties)"
         differences = [
             limit == nil ? (.fiftyExecutionsAPage, -1, "the real server's default limit is 50, not 10") : nil,
             inMock == onRealServer ? nil : (.orderDirectionIgnored, 1, "the real server returns the newest first"),
@@ -45,6 +52,24 @@ struct ExecutionQuery {
         add("job_id = ?", job == 0 ? nil : job)
         add("state = ?", state?.rawValue)
         try Self.index(job: job, state: state, column: column)?.make(request)
+    }
+
+    private static func offset(_ request: Request) throws -> Int64 {
+        if let offset = request.call.query("offset").flatMap({ Int64($0) }), offset < 0,
+            request.api.isOnElseReport(
+                .negativeOffsetsUnchecked, when: .status(200), "the real server returns the first page")
+        {
+            return offset
+        }
+        return try number(request.call, "offset", invalid: "offset") ?? 0
+    }
+
+    /// Rows are sorted by the dates that they show.
+    private static func sortKey(_ column: String, _ request: Request) -> String {
+        guard column != "date_created", request.has(.outcomesHaveNoIdentity) else { return column }
+        let start = "COALESCE(ROUND((julianday(job_start) - 2440587.5) * 86400000), next_execution)"
+        let ofOutcome = column == "last_execution" ? "NULL" : start
+        return "CASE WHEN state <> 0 AND unique_id IS NULL THEN \(ofOutcome) ELSE \(column) END"
     }
 
     /// The index that this query needs, or nil if the table always has it.

@@ -23,14 +23,14 @@ enum Executions {
                 SELECT \(StoredExecution.columns) FROM executions
                 WHERE \(condition) ORDER BY \(query.orderClause) LIMIT ? OFFSET ?
                 """, SQLArguments(query.arguments + [query.limit, offset])
-            ) { StoredExecution($0).json(request.api.quirks) }
+            ) { StoredExecution($0).json(request.api) }
         }
         let items: JSON = found.total == 0 && request.api.markTriggered(.emptyPageIsNull) ? .null : .array(found.rows)
-        return .success(
-            .object([
-                "total": .int(found.total), "offset": .int(query.offset), "limit": .int(query.limit),
-                "executions": items,
-            ]))
+        var response = HTTPResponse.success([
+            "total": .int(found.total), "offset": query.echoedOffset, "limit": .int(query.limit), "executions": items,
+        ])
+        response.notes.isBeyondTheDocument = query.echoedOffset != .int(query.offset)
+        return response
     }
 
     static let localJobDifference = "the real server logs a scheduled execution for each new job of a local executor"
@@ -39,17 +39,26 @@ enum Executions {
     private static func reportLocalJobs(
         where condition: String, _ arguments: [any StoredValue], _ request: Request
     ) throws {
+        guard try unloggedLocalJobs(where: condition, arguments, atMost: 1, request) > 0 else { return }
+        request.api.report(.localJobsLogFirstRun, localJobDifference)
+    }
+
+    /// Counts the first executions of local executors' jobs, which only the real server has logged.
+    private static func unloggedLocalJobs(
+        where condition: String, _ arguments: [any StoredValue], atMost: Int64 = .max, _ request: Request
+    ) throws -> Int64 {
         let local = "SELECT id FROM executors WHERE type = 'local'"
-        guard !request.has(.localJobsLogFirstRun), try request.db.count("SELECT EXISTS (\(local))") > 0 else { return }
+        guard !request.has(.localJobsLogFirstRun), try request.db.count("SELECT EXISTS (\(local))") > 0 else {
+            return 0
+        }
         let wasNeverActive = "status = 'inactive' AND date_modified IS NULL AND last_run IS NULL"
-        let matches = try request.db.count(
+        return try request.db.count(
             """
-            SELECT EXISTS (SELECT 1 FROM (
+            SELECT COUNT(*) FROM (SELECT 1 FROM (
                 SELECT account_id, project_id, id AS job_id, 0 AS state, date_created FROM \(StoredJob.tables)
                 WHERE executor_id IN (\(local)) AND NOT (\(wasNeverActive))
-            ) WHERE \(condition))
-            """, SQLArguments(arguments))
-        if matches > 0 { _ = request.api.isOnElseReport(.localJobsLogFirstRun, localJobDifference) }
+            ) WHERE \(condition) LIMIT ?)
+            """, SQLArguments(arguments + [atMost]))
     }
 
     private static func totals(_ request: Request) throws -> HTTPResponse {
@@ -117,16 +126,23 @@ enum Executions {
         return between > 0 && request.api.isOnElseReport(.monthsOfThirtyDays, message) ? onRealServer : inMock
     }
 
-    /// Read in source: server-behaviour 7.4, side effect.
+    /// The real server takes every row of the log for a used execution. Observed: observed 6 (R1).
     private static func retireJobs(_ account: Int64, _ request: Request) throws {
         let month = try Quota(api: request.api, db: request.db).monthly(account: account)
         let active = try request.db.count(
             "SELECT COUNT(*) FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'", [account])
         let left = try Quota(api: request.api, db: request.db).remaining(account: account)
+        var rows: Int64 = 0
+        if request.api.hasObservedRules {
+            rows += try request.db.count("SELECT COUNT(*) FROM executions WHERE account_id = ?", [account])
+            rows += try unloggedLocalJobs(where: "account_id = ?", [account], request)
+        }
         let message = "the real server sets the \(active) active jobs of the account inactive"
-        guard account != Accounts.systemID, active > 0, left > month,
+        guard account != Accounts.systemID, left > month - rows,
+            active > 0 || request.api.hasAsObserved(.cleanupRetiresJobs),
             request.api.isOnElseReport(.cleanupRetiresJobs, message)
         else { return }
-        try Planner(api: request.api, db: request.db).deactivateAll(ofAccount: account)
+        try AccountJobs(api: request.api, db: request.db, account: account).deactivate(
+            markingAll: request.api.hasObservedRules)
     }
 }

@@ -26,7 +26,16 @@ enum Executors {
             WHERE account_id = ? AND date_deleted IS NULL \(page.clause)
             """, page.arguments(try request.accountID), StoredExecutor.init)
         for row in rows { noteRead(of: row.id, request.api) }
-        return page.response(total: total, plural: "executors", rows.map { $0.members(request.api).json })
+        let items = rows.map { $0.members(request.api).json }
+        guard request.api.hasAsObserved(.emptyExecutorListIsShort) else {
+            return page.response(total: total, plural: "executors", items)
+        }
+        let all: JSONObject = [
+            "total": .int(total), "offset": .int(page.offset), "limit": .int(page.limit), "executors": .array(items),
+        ]
+        let filled = all.filter { $0.value != 0 && $0.value != [] }
+        if filled.count < all.count { request.api.markTriggered(.emptyExecutorListIsShort) }
+        return .success(.object(JSONObject(filled)))
     }
 
     private static func page(_ request: Request, total: Int64) throws -> ListPage {
@@ -34,6 +43,8 @@ enum Executors {
             return try ListPage.ofRows(
                 total, request, plural: "executors", columns: orderColumns, index: ListIndex.executors(by:))
         } catch let problem as Problem {
+            let isOfOrder = problem == .unknownOrderColumn || problem == .unknownOrderDirection
+            guard isOfOrder || !request.api.hasObservedRules else { throw problem }
             try request.api.refuse(.executorListErrorsAreServerErrors, .executorListFailed(problem.message))
             throw problem
         }
@@ -111,13 +122,24 @@ enum Executors {
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
+            if body.type.isEmpty, request.api.hasObservedRules {
+                request.api.differences.dropPredictedStatuses()
+                try request.api.refuse(.executorUpdateNeedsType, .executorTypeInvalid, at: "/type")
+                if request.api.expects(.executorUpdateNeedsType), !request.has(.unknownExecutorIsZero) {
+                    throw Problem.executorUnknown(id)
+                }
+            }
             let realBehaviour = "the real server returns 200 with an executor of id 0, and changes nothing"
             if request.api.isOnElseReport(.unknownExecutorIsZero, when: .status(200), realBehaviour) {
                 return .success(StoredExecutor.zero)
             }
             throw Problem.executorUnknown(id)
         }
-        try store(try merged(body, into: stored, request.api), id: id, modifiedBy: modifiedBy, request)
+        let changed = try merged(body, into: stored, request.api)
+        try store(changed, id: id, modifiedBy: modifiedBy, request)
+        if changed.webhookURL != stored.webhookURL {
+            try RunWarnings(api: request.api, db: request.db).report(newURLOf: id)
+        }
         let other = "the real server returns executor 1 instead of \(id)"
         let answered = id != 1 && request.api.isOnElseReport(.executorUpdateAnswersFirst, other) ? 1 : id
         if id != 1, answered == id { request.api.quirkState.unreadUpdates[id, default: 0] += 1 }
@@ -178,7 +200,7 @@ enum Executors {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy")
         guard try StoredExecutor.find(id, account: request.accountID, in: request.db) != nil else {
-            throw Problem.executorDeleteUnknown
+            return try request.deleteAgain(id, from: "executors", else: .executorDeleteUnknown)
         }
         try request.db.run(
             "UPDATE executors SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])

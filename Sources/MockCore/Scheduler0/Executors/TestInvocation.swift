@@ -19,10 +19,18 @@ enum TestInvocation {
         let age = try age(fields)
         let executionTime = try fields.date("executionTime", in: .utc, request.api.options) ?? request.now
         var job = try job(fields, request, executor: id)
-        if let age { job.dateCreated = executionTime - age }
-        let payload = Payload(api: request.api, db: request.db).single(
-            job: job, lastRun: executionTime, lastOutcome: nil, shownAs: age.map { executionTime - $0 })
-        let invocation = Invocation(executorID: id, executorType: executor.type, payload: payload)
+        let isBare = request.api.markTriggered(.testJobsAreBare)
+        let past = age.map { (isBare ? request.now : executionTime) - $0 }
+        job.dateCreated = past ?? request.now
+        let quirks = request.api.quirks
+        let json =
+            try isBare
+            ? JobEcho(of: fields.value("job") ?? [:], quirks).json(job, lastExecution: past)
+            : job.json(quirks, lastExecution: past)
+        let payload = Payload(quirks: quirks).single(
+            job: json, lastRun: executionTime, as: fields.writtenDate("executionTime")?.text, lastOutcome: nil)
+        let invocation = Invocation(
+            executorID: id, executorType: executor.type, payload: payload, retryMax: job.retryMax)
         return try call(executor, invocation, request)
     }
 
@@ -42,10 +50,11 @@ enum TestInvocation {
             WebhookCall(executor: executor, api: api)
                 .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload, isAwaited: true))
         let started = request.now
-        return HandlerResult.webhook(
-            PendingWebhook(delivery: delivery) { _, result in
-                invocation.response(succeeded: result.succeeded, started: started, finished: started + result.took)
-            })
+        var webhook = PendingWebhook(delivery: delivery) { _, result in
+            invocation.response(succeeded: result.succeeded, started: started, finished: started + result.took)
+        }
+        webhook.retryMax = invocation.retryMax
+        return HandlerResult.webhook(webhook)
     }
 
     /// No body, or `null`, means all defaults: the Go client sends `null`.
@@ -83,6 +92,7 @@ private struct Invocation: Sendable {
     let executorID: Int64
     let executorType: ExecutorType
     let payload: JSON
+    let retryMax: Int64
 
     func response(succeeded: Bool, started: Instant, finished: Instant) -> HTTPResponse {
         var members: JSONObject = [

@@ -132,7 +132,7 @@ struct OtherJobs {
         var execution = state.models[.executions]?.objectValue ?? [:]
         execution["id"] = JSON.int(job)
         execution["jobId"] = JSON.int(job)
-        execution["uniqueId"] = JSON.string("other-\(job)")
+        if execution["uniqueId"] != "" { execution["uniqueId"] = JSON.string("other-\(job)") }
         return .object(execution)
     }
 }

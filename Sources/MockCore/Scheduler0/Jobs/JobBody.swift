@@ -69,17 +69,27 @@ struct JobValues {
     var retryMax: Int64
     var status: JobStatus
     var createdBy: String
+    /// The dates as the real server writes them. Without a text, a date has the offset of the job's time zone.
+    var startText: String?
+    var endText: String?
+
+    var zone: Zone { Zone(identifier: timezone) ?? .utc }
+    var writtenStart: WrittenDate? {
+        startText.flatMap(WrittenDate.init) ?? startDate.map { WrittenDate($0, in: zone) }
+    }
+    var writtenEnd: WrittenDate? { endText.flatMap(WrittenDate.init) ?? endDate.map { WrittenDate($0, in: zone) } }
 }
 
 extension JobValues {
     /// Converts a body without validating it, as the real server does for the System account. Invalid dates are unset.
     init(unchecked body: JobBody) {
         func date(_ text: String?) -> Instant? { text.flatMap(Instant.init(rfc3339:)) }
+        func written(_ text: String?) -> String? { text.flatMap(WrittenDate.init)?.text }
         self.init(
             projectID: body.projectID ?? 0, executorID: body.executorID, spec: body.spec ?? "", data: body.data ?? "",
             startDate: date(body.startDate),
             endDate: date(body.endDate), timezone: body.timezone ?? "", timezoneOffset: body.timezoneOffset ?? 0,
             retryMax: max(0, body.retryMax ?? 0), status: JobStatus(rawValue: body.status ?? "") ?? .active,
-            createdBy: body.createdBy ?? "")
+            createdBy: body.createdBy ?? "", startText: written(body.startDate), endText: written(body.endDate))
     }
 }

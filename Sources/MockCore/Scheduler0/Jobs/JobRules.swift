@@ -54,16 +54,17 @@ struct JobRules {
             try api.refuse(.executorRequired, .jobExecutorRequired, at: "\(sent.place)/executorId")
         }
         try check(data: body.data ?? "")
-        let start = try date(body.startDate, "startDate", isSent: sent.body.startDate != nil, in: zone, sent)
-        let end = try date(body.endDate, "endDate", isSent: sent.body.endDate != nil, in: zone, sent)
+        let dates = JobDates(api: api, zone: zone, place: sent.place, isNew: sent.isNew)
+        let start = try dates.read(body.startDate, "startDate", isSent: sent.body.startDate != nil)
+        let end = try dates.read(body.endDate, "endDate", isSent: sent.body.endDate != nil)
         if body.spec == nil, start == nil { throw Problem.jobNeedsSpecOrStart }
-        try check(start: start, end: end, sent)
+        try check(start: start?.instant, end: end?.instant, sent)
         return JobValues(
             projectID: body.projectID ?? 0, executorID: body.executorID, spec: body.spec ?? "", data: body.data ?? "",
-            startDate: start,
-            endDate: end, timezone: name, timezoneOffset: body.timezoneOffset ?? 0,
+            startDate: start?.instant, endDate: end?.instant,
+            timezone: name, timezoneOffset: body.timezoneOffset ?? 0,
             retryMax: try check(retryMax: body.retryMax ?? 0, sent), status: try check(status: body.status),
-            createdBy: body.createdBy ?? "")
+            createdBy: body.createdBy ?? "", startText: dates.storedText(of: start), endText: dates.storedText(of: end))
     }
 
     // MARK: Spec
@@ -146,39 +147,6 @@ struct JobRules {
         }
     }
 
-    /// The real server requires an offset, and reads `Z` as the job's time zone. A PUT also shifts stored dates that
-    /// way.
-    /// Read in source: server-behaviour 4.4, Dates ending in `Z`.
-    private func date(_ text: String?, _ name: String, isSent: Bool, in zone: Zone, _ sent: SentFields) throws
-        -> Instant?
-    {
-        guard let text = text.map({ GoTime.normalized($0, api.options) }),
-            let instant = try Fields.date(text, field: "Job.\(name)", in: zone)
-        else { return nil }
-        let place = "\(sent.place)/\(name)"
-        guard Instant(rfc3339: text) != nil else {
-            try api.refuse(.datesNeedOffset, .dateWithoutOffset(text), at: place)
-            return instant
-        }
-        guard text.hasSuffix("Z"), zone.offsetSeconds(at: instant) != 0 else { return instant }
-        let local = Zone.utc.civil(at: instant)
-        let onRealServer: Instant
-        switch zone.resolve(local) {
-        case .unique(let only): onRealServer = only
-        case .overlap(let first, _): onRealServer = first
-        case .gap(let change): onRealServer = change
-        }
-        // In an update, shifting a date that has already passed would affect no run.
-        let matters = sent.isNew || instant > api.engine.clock.now
-        let message = "the real server reads \(text) as local time: \(onRealServer)"
-        func read() -> Instant {
-            matters && api.isOnElseReport(.zuluDatesAreLocal, at: place, message) ? onRealServer : instant
-        }
-        if isSent { return read() }
-        let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
-        return api.differences.advising(advice, read)
-    }
-
     private func check(start: Instant?, end: Instant?, _ sent: SentFields) throws {
         let now = api.engine.clock.now
         if sent.isNew, let start, start < now {
@@ -213,7 +181,12 @@ struct JobRules {
 
     /// Documented: 0 to 15. Read in source: 3, or 15 with feature 1.
     private func check(retryMax: Int64, _ sent: SentFields) throws -> Int64 {
-        guard retryMax >= 0 else { throw Problem.jobRetryMaxNegative }
+        if retryMax < 0, sent.body.retryMax != nil {
+            let stores = "the real server stores the retryMax \(retryMax)"
+            let success = Differences.Condition.status(sent.isNew ? 202 : 200)
+            guard api.isOnElseReport(.negativeRetriesAccepted, when: success, at: "\(sent.place)/retryMax", stores)
+            else { throw Problem.jobRetryMaxNegative }
+        }
         if retryMax > 3, !features.contains(.retryMaxByFive), sent.body.retryMax != nil {
             try api.refuse(.retryMaxThree, .jobRetryMax(limit: 3), at: "\(sent.place)/retryMax")
         }

@@ -37,7 +37,10 @@ enum Jobs {
     private static func projectFilter(_ request: Request) throws -> Int64? {
         guard let text = request.call.query("projectId") else { return nil }
         guard let id = Int64(text) else { throw Problem.notAnInteger(text, function: "Atoi") }
-        if id == 0 { return nil }
+        if id == 0 {
+            try request.api.refuse(.zeroIsAValue, .jobProjectUnknownInFilter)
+            return nil
+        }
         guard try StoredProject.find(id, request) != nil else { throw Problem.jobProjectUnknownInFilter }
         return id
     }
@@ -64,13 +67,18 @@ enum Jobs {
         let jobs = try bodies.enumerated().map { place, body in try rules.check(new: body, at: "/\(place)") }
         try JobOwners(request).check(bodies)
         let account = try request.accountID
+        let sent = try request.json().arrayValue ?? []
+        let input =
+            try request.has(.tasksEchoJobs)
+            ? zip(jobs, sent).map { try JobEcho(of: $1, request.api.quirks).input($0, account: account) }
+            : bodies.map(\.json)
         var output: JSON?
         let engine = request.api.engine
         if request.api.taskPace == .immediate, engine.faults.current(TaskFault.self, at: request.now) == nil {
-            output = try TaskQueue(api: request.api, db: request.db).create(jobs, account: account)
+            output = try TaskQueue(api: request.api, db: request.db).create(jobs, sent: sent, account: account)
         }
         let requestID = try AsyncTasks.enqueue(
-            service: AsyncTasks.createJob, input: .array(bodies.map(\.json)), output: output, account: account, request)
+            service: AsyncTasks.createJob, input: .array(input), output: output, account: account, request)
         var response = HTTPResponse.success(
             .string(requestID), status: 202, headers: [("Location", "/async-tasks/\(requestID)")])
         response.notes.createdJobs = output?.arrayValue?.compactMap { $0["id"]?.intValue } ?? []
@@ -86,19 +94,22 @@ enum Jobs {
         return try elements.enumerated().map { try JobDecoding(api: request.api).body($1, at: "/\($0)") }
     }
 
-    /// Adds a job, plans its first run and returns the stored job.
-    static func insert(_ values: JobValues, account: Int64, api: Scheduler0, db: Database) throws -> StoredJob {
+    /// Adds a job, plans its first run and returns the stored job. `batch` is the first job of the same request.
+    static func insert(_ values: JobValues, account: Int64, batch: Int64? = nil, api: Scheduler0, db: Database) throws
+        -> StoredJob
+    {
         let now = api.engine.clock.now
         let id = try db.insert(
             """
             INSERT INTO jobs (account_id, project_id, executor_id, spec, data, start_date, end_date, timezone,
-                timezone_offset, retry_max, status, created_by, date_created)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                timezone_offset, retry_max, status, created_by, date_created, start_text, end_text, batch_id)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
                 account, values.projectID, values.executorID, values.spec, values.data, values.startDate,
                 values.endDate,
                 values.timezone, values.timezoneOffset, values.retryMax, values.status.rawValue, values.createdBy, now,
+                values.startText, values.endText, batch,
             ])
         let job = StoredJob(id: id, accountID: account, values: values, dateCreated: now)
         return try Planner(api: api, db: db).plan(new: job)
@@ -126,13 +137,16 @@ enum Jobs {
         if let executor = body.executorID, try !JobOwners(request).owns(executor: executor) {
             throw Problem.jobUpdateExecutorForeign
         }
-        var values = try JobRules(request).check(merged(body, into: stored), changes: body)
+        let change = try JobChange(body, json: json, of: stored, api: request.api)
+        var values = try JobRules(request).check(change.merged(), changes: change.body)
         values.projectID = project
         if values.spec != stored.spec { try request.api.refuse(.specImmutable, .jobSpecImmutable, at: "/spec") }
-        try store(values, modifiedBy: modifiedBy, id: id, request)
+        try store(values, modifiedBy: modifiedBy, at: change.date ?? request.now, id: id, request)
+        try RunWarnings(api: request.api, db: request.db).report(changeOf: stored, to: find(id, request))
         let planner = Planner(api: request.api, db: request.db)
         if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
             _ = request.api.isOnElseReport(.localJobsLogFirstRun, Executions.localJobDifference)
+            if try !planner.isLocal(executor: values.executorID) { try planner.leftLocalExecutor(job: id) }
         }
         try planner.planChanged(job: id)
         return .success(try find(id, request).json(request.api.quirks))
@@ -159,34 +173,20 @@ enum Jobs {
         return moves ? project : stored.projectID
     }
 
-    private static func merged(_ body: JobBody, into stored: StoredJob) -> JobBody {
-        var merged = body
-        merged.executorID = body.executorID ?? stored.executorID
-        merged.spec = body.spec ?? (stored.spec.isEmpty ? nil : stored.spec)
-        merged.data = body.data ?? stored.data
-        merged.startDate = body.startDate ?? stored.startDate?.rfc3339()
-        merged.endDate = body.endDate ?? stored.endDate?.rfc3339()
-        merged.timezoneOffset = body.timezoneOffset ?? (body.timezone == nil ? stored.timezoneOffset : nil)
-        merged.timezone = body.timezone ?? stored.timezone
-        merged.retryMax = body.retryMax ?? stored.retryMax
-        merged.status = body.status ?? stored.status.rawValue
-        return merged
-    }
-
     private static func store(
-        _ values: JobValues, modifiedBy: String, id: Int64, _ request: Request
+        _ values: JobValues, modifiedBy: String, at date: Instant, id: Int64, _ request: Request
     ) throws {
         try request.db.run(
             """
             UPDATE jobs SET project_id = ?, executor_id = ?, spec = ?, data = ?, start_date = ?, end_date = ?,
                 timezone = ?, timezone_offset = ?, retry_max = ?, status = ?, modified_by = ?, date_modified = ?,
-                deleted_by = NULL, date_deleted = NULL
+                created_by = ?, start_text = ?, end_text = ?, deleted_by = NULL, date_deleted = NULL
             WHERE id = ?
             """,
             [
                 values.projectID, values.executorID, values.spec, values.data, values.startDate, values.endDate,
                 values.timezone, values.timezoneOffset, values.retryMax, values.status.rawValue, modifiedBy,
-                request.now, id,
+                date, values.createdBy, values.startText, values.endText, id,
             ])
     }
 
@@ -195,30 +195,33 @@ enum Jobs {
         let deletedBy = try request.signature("deletedBy")
         if try OtherJobs(request: request).delete(id) { return .noContent }
         let again = "the real server returns 204 for a job that is already deleted"
-        _ = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
+        let job = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
+        if job.dateDeleted == nil { try RunWarnings(api: request.api, db: request.db).report(deletionOf: id) }
         try remove(id, by: deletedBy, request)
         return .noContent
     }
 
-    private static func remove(_ id: Int64, by deletedBy: String, _ request: Request) throws {
+    /// The real server replaces the status, so a job that a PUT brings back is active. Observed: observed 6 (R19).
+    private static func remove(_ id: Int64, by deletedBy: String, status: String = "active", _ request: Request) throws
+    {
+        if request.api.hasAsObserved(.deletedJobsReadable) {
+            try request.db.run("UPDATE jobs SET status = ?, date_modified = ? WHERE id = ?", [status, request.now, id])
+        }
         try request.db.run(
             "UPDATE jobs SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])
         try Planner(api: request.api, db: request.db).unplan(job: id)
     }
 
     static func deleteAll(ofProject project: Int64, by deletedBy: String, _ request: Request) throws {
-        let planner = Planner(api: request.api, db: request.db)
         try ListIndex.jobsOfProject.make(request)
         let ids = try request.db.all(
             "SELECT id FROM jobs WHERE account_id = ? AND project_id = ? AND date_deleted IS NULL",
             [request.accountID, project]
         ) { $0[0] as Int64 }
-        for id in ids { try planner.unplan(job: id) }
-        try request.db.run(
-            """
-            UPDATE jobs SET deleted_by = ?, date_deleted = ?
-            WHERE account_id = ? AND project_id = ? AND date_deleted IS NULL
-            """, [deletedBy, request.now, request.accountID, project])
+        for id in ids {
+            try RunWarnings(api: request.api, db: request.db).report(deletionOf: id)
+            try remove(id, by: deletedBy, status: StoredJob.deletedStatus, request)
+        }
     }
 
     private static func find(_ id: Int64, _ request: Request) throws -> StoredJob {

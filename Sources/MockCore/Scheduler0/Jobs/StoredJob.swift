@@ -16,6 +16,12 @@ struct StoredJob {
     var dateDeleted: Instant?
     /// The time of the last run, or nil if the job has not run yet.
     var lastRun: Instant?
+    private var wasDeletedWithProject = false
+
+    /// The status of a job that was deleted with its project, under `deleted-jobs-readable`.
+    static let deletedStatus = "deleted"
+
+    subscript<Value>(dynamicMember member: KeyPath<JobValues, Value>) -> Value { values[keyPath: member] }
 
     subscript<Value>(dynamicMember member: WritableKeyPath<JobValues, Value>) -> Value {
         get { values[keyPath: member] }
@@ -25,11 +31,13 @@ struct StoredJob {
     private enum Column: Int, SelectedColumn {
         case id, accountID, projectID, executorID, spec, data, startDate, endDate, timezone, timezoneOffset
         case retryMax, status, createdBy, modifiedBy, deletedBy, dateCreated, dateModified, dateDeleted, lastRun
+        case startText, endText
 
         var sql: String { self == .id ? "jobs.id" : sqlName }
     }
 
     static let columns = Column.list
+    static let columnCount = Column.allCases.count
     static let tables = "jobs " + Schedules.lastRunJoin(source: JobRuns.number, on: "jobs.id")
 
     init(_ row: Row) {
@@ -40,13 +48,15 @@ struct StoredJob {
             projectID: row[.projectID], executorID: row[.executorID], spec: row[.spec], data: row[.data],
             startDate: row[.startDate], endDate: row[.endDate],
             timezone: row[.timezone], timezoneOffset: row[.timezoneOffset], retryMax: row[.retryMax],
-            status: JobStatus(rawValue: row[.status]) ?? .inactive, createdBy: row[.createdBy])
+            status: JobStatus(rawValue: row[.status]) ?? .inactive, createdBy: row[.createdBy],
+            startText: row[.startText], endText: row[.endText])
         modifiedBy = row[.modifiedBy]
         deletedBy = row[.deletedBy]
         dateCreated = row[.dateCreated]
         dateModified = row[.dateModified]
         dateDeleted = row[.dateDeleted]
         lastRun = row[.lastRun]
+        wasDeletedWithProject = dateDeleted != nil && row[.status] as String == Self.deletedStatus
     }
 
     /// Builds a job without reading a row, for one that was just inserted or is never stored.
@@ -83,8 +93,8 @@ struct StoredJob {
         members.add("executorId", orNull: values.executorID)
         // Read in source: server-behaviour 5, startDate unset.
         let created = quirks.contains(.firstRunAtOnce) ? dateCreated : nil
-        members.add("startDate", orNull: values.startDate ?? startDateIfUnset ?? created)
-        members.add("endDate", orNull: values.endDate)
+        members.add("startDate", orNull: values.startDate ?? startDateIfUnset ?? created, as: values.writtenStart?.text)
+        members.add("endDate", orNull: values.endDate, as: values.writtenEnd?.text)
         members.add(
             "lastExecutionDate", orNull: lastExecution ?? (quirks.contains(.lastExecutionUnset) ? nil : lastRun))
         members.add("timezone", values.timezone)
@@ -97,6 +107,13 @@ struct StoredJob {
         members.add("modifiedBy", ifSet: modifiedBy)
         members.add("deletedBy", ifSet: deletedBy)
         if dateDeleted == nil { members.add("status", values.status.rawValue) }
+        if wasDeletedWithProject { members.add("status", Self.deletedStatus) }
         return members.json
+    }
+
+    /// The time of a run as the real server writes it: in the job's time zone, and with the decimals of a startDate.
+    func text(ofRun run: Instant) -> String {
+        let start = run == values.startDate ? values.writtenStart : nil
+        return (start?.converted(to: values.zone) ?? WrittenDate(run, in: values.zone)).text
     }
 }

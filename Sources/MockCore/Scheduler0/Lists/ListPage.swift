@@ -4,30 +4,28 @@ import WireJSON
 struct ListPage {
     let limit: Int64
     let offset: Int64
-    /// The column is one of the resource's allowed names, so it is safe to interpolate into SQL.
-    let orderBy: String
-    let direction: String
+    /// The SQL after ORDER BY. It is made of the resource's allowed names, so it is safe to interpolate.
+    private let order: String
 
     /// Reads `limit` (1 to 100, default 10), `offset` (default 0), `orderBy`, `orderByDirection` in this order.
     init(
         _ request: Request, plural: String, columns: [String], index: (String) -> ListIndex
     ) throws {
         limit = try Self.limit(request.call, plural: plural)
-        offset = try Self.offset(request.call)
+        offset = try Self.offset(request)
         let wanted = request.call.query("orderBy") ?? "date_created"
         guard columns.contains(wanted) else { throw Problem.unknownOrderColumn }
         if wanted == "modified_by" {
             try request.api.refuse(.orderByModifiedByFails, .orderColumnMissing(wanted, plural: plural))
         }
-        orderBy = wanted
         let direction = (request.call.query("orderByDirection") ?? "DESC").uppercased()
         guard ["ASC", "DESC"].contains(direction) else { throw Problem.unknownOrderDirection }
-        self.direction = direction
+        order = Self.order(by: wanted, direction, ofJobs: plural == "jobs", request)
         try index(wanted).make(request)
     }
 
     private init(limit: Int64, offset: Int64) {
-        (self.limit, self.offset, orderBy, direction) = (limit, offset, "id", "DESC")
+        (self.limit, self.offset, order) = (limit, offset, "id DESC")
     }
 
     /// Like `init`, for the lists whose limit and order the real server does not validate while they are empty.
@@ -43,7 +41,7 @@ struct ListPage {
                     .emptyListUnchecked, when: .status(200), "the real server does not check the query of an empty list"
                 )
             else { throw problem }
-            return ListPage(limit: limit, offset: try Self.offset(request.call))
+            return ListPage(limit: limit, offset: try Self.offset(request))
         }
     }
 
@@ -56,18 +54,33 @@ struct ListPage {
         return limit
     }
 
-    private static func offset(_ call: HTTPRequest) throws -> Int64 {
-        guard let text = call.query("offset") else { return 0 }
+    private static func offset(_ request: Request) throws -> Int64 {
+        guard let text = request.call.query("offset") else { return 0 }
         guard let offset = Int64(text) else { throw Problem.notAnInteger(text, function: "Atoi") }
+        if offset < 0 { try request.api.refuse(.negativeOffsetsUnchecked, .offsetTooLargeForSQL) }
         guard offset >= 0 else { throw Problem.offsetNegative }
         return offset
     }
 
-    /// The ORDER BY and LIMIT clauses. Ties are ordered by ID, so that pages are stable.
-    var clause: String {
-        let key = orderBy == "id" ? "id \(direction)" : "\(orderBy) \(direction), id \(direction)"
-        return "ORDER BY \(key) LIMIT ? OFFSET ?"
+    /// Ties are ordered by ID, so that pages are stable. Observed: observed 6 (R3, R4).
+    private static func order(by column: String, _ direction: String, ofJobs: Bool, _ request: Request) -> String {
+        if column == "id" { return "id \(direction)" }
+        let key = (request.has(.datesKeepOffset) ? textKeys[column] : nil) ?? column
+        let documented = "\(key) \(direction), id \(direction)"
+        guard direction == "DESC" else { return documented }
+        // The real server's clock moves between two requests, unlike a frozen one, so only the jobs of a batch tie.
+        let isFromClock = column == "date_created" || column == "expires_at"
+        guard ofJobs || !isFromClock, request.api.markTriggered(.tiesByAscendingId) else { return documented }
+        return isFromClock ? "\(key) DESC, COALESCE(batch_id, id) DESC, id" : "\(key) DESC, id"
     }
+
+    private static let textKeys = [
+        "start_date": WrittenDate.sortKey(text: "start_text", instant: "COALESCE(start_date, date_created)"),
+        "end_date": WrittenDate.sortKey(text: "end_text", instant: "end_date"),
+    ]
+
+    /// The ORDER BY and LIMIT clauses.
+    var clause: String { "ORDER BY \(order) LIMIT ? OFFSET ?" }
 
     /// The arguments of a query that ends in `clause`.
     func arguments(_ first: any StoredValue...) -> SQLArguments { SQLArguments(first + [limit, offset]) }

@@ -11,6 +11,9 @@ struct LocalExecutionReport {
     let state: Int64
     private(set) var lastExecution: Instant?
     private(set) var nextExecution: Instant?
+    /// The two times as they were sent, under `dates-keep-offset`.
+    private(set) var lastText: String?
+    private(set) var nextText: String?
     let executionVersion: Int64
     let jobQueueVersion: Int64
 
@@ -29,6 +32,13 @@ struct LocalExecutionReport {
         guard isComplete else { return }
         lastExecution = Self.time(last, at: "\(pointer)/lastExecutionTime", api)
         nextExecution = Self.time(next, at: "\(pointer)/nextExecutionTime", api)
+        if lastExecution != nil { lastText = Self.text(last, api) }
+        if nextExecution != nil { nextText = Self.text(next, api) }
+    }
+
+    private static func text(_ sent: String?, _ api: Scheduler0) -> String? {
+        guard let date = sent.flatMap(WrittenDate.init), !date.isPlain else { return nil }
+        return api.markTriggered(.datesKeepOffset) ? date.text : nil
     }
 
     /// An invalid time is treated as unset, as on the real server, which reads it with Go's layout for RFC 3339.

@@ -94,11 +94,13 @@ enum LocalExecutors {
         try request.db.run(
             """
             INSERT INTO executions (account_id, job_id, project_id, state, version, queue_version, last_execution,
-                next_execution, unique_id, date_created) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                next_execution, unique_id, date_created, last_text, next_text)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
                 request.accountID, report.jobID, project ?? 0, report.state, report.executionVersion,
                 report.jobQueueVersion, report.lastExecution, report.nextExecution, report.uniqueID, request.now,
+                report.lastText, report.nextText,
             ])
     }
 

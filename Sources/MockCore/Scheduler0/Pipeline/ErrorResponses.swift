@@ -70,6 +70,7 @@ extension Problem {
     // Lists (4.1)
     static let limitTooSmall = Problem(400, "limit should be greater than 0")
     static let offsetNegative = Problem(400, "offset should not be less than 0")
+    static let offsetTooLargeForSQL = Problem(500, "datatype mismatch")
     static func limitTooLarge(plural: String) -> Problem {
         Problem(429, "too many \(plural). limit should be less than 100")
     }
@@ -167,6 +168,19 @@ extension Problem {
 
     // Accounts (9)
     static let accountUnknown = Problem(404, "account doesn't exist").withType
+    static func accountCountUnknown(_ id: Int64) -> Problem {
+        Problem(404, "account job executions count not found for account id: \(id)").withType
+    }
+    static let ownerMissing = Problem(500, "FOREIGN KEY constraint failed")
+    /// The error of a write in an account that does not exist. Observed: observed 6 (R23).
+    static func ownerMissing(in operation: String) -> Problem {
+        switch operation {
+        case "createProject": Problem(500, "message: \(ownerMissing.message), code: 500").withType
+        case "updateAISettings": ownerMissing.withType
+        default: ownerMissing
+        }
+    }
+    static let settingsBodyRequired = Problem(422, "EOF")
     static let accountNameRequired = Problem(400, "account name is required").withType
     static let accountBodyRequired = Problem(400, "request body required").withRealServerBody([:])
     static func accountSyntax(_ error: JSONError) -> Problem {

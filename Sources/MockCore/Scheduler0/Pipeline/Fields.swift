@@ -102,6 +102,19 @@ struct Fields {
         return instant
     }
 
+    /// Copies the named fields to a response, if they were sent with a valid value.
+    func echo(texts: [String] = [], dates: [String], into response: inout JSONObject) {
+        for key in texts {
+            if let text = try? text(key) { response[key] = .string(text) }
+        }
+        for key in dates {
+            if let date = writtenDate(key) { response[key] = .string(date.text) }
+        }
+    }
+
+    /// Returns nil unless the field is a date in RFC 3339.
+    func writtenDate(_ key: String) -> WrittenDate? { value(key)?.stringValue.flatMap(WrittenDate.init) }
+
     private func wrongType(_ value: JSON, _ goType: String, _ key: String) -> Problem {
         Self.wrongType(value.goKind(for: goType), goType, field: "\(structName).\(key)", asAccount: refusesAsAccount)
     }

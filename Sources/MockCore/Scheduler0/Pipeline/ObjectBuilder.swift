@@ -6,9 +6,11 @@ struct ObjectBuilder {
     private(set) var object = JSONObject()
     /// The real server writes year 1 for an unset date and omits empty values (server-behaviour 13.2, row 30).
     let zeroDates: Bool
+    private let keepsOffsets: Bool
 
     init(_ quirks: Set<Quirk>, capacity: Int = 16) {
         zeroDates = quirks.contains(.zeroDates)
+        keepsOffsets = quirks.contains(.datesKeepOffset)
         object.reserveCapacity(capacity)
     }
 
@@ -26,7 +28,12 @@ struct ObjectBuilder {
     /// An unset date is written as null, or as year 1 under `zero-dates`.
     mutating func add(_ key: String, orNull value: Instant?) {
         if let value { return add(key, value) }
-        object.append(key, zeroDates ? .string("0001-01-01T00:00:00Z") : .null)
+        object.append(key, zeroDates ? .string(WrittenDate.unset) : .null)
+    }
+
+    /// Under `dates-keep-offset`, the date is written as `text` if there is one.
+    mutating func add(_ key: String, orNull value: Instant?, as text: @autoclosure () -> String?) {
+        if keepsOffsets, let text = text() { add(key, text) } else { add(key, orNull: value) }
     }
 
     /// An unset value is written as null. Under `zero-dates` it is omitted, like a nil pointer on the real server.

@@ -65,6 +65,9 @@ extension Scheduler0 {
                     let status = problem.response(under: quirks).status
                     confirmDifferences(of: sent, route, parameters, refusedWith: status, db)
                     throw problem
+                } catch let error as DatabaseError where error.cause == .missingReference {
+                    guard request.account?.exists == false else { throw error }
+                    throw Problem.ownerMissing(in: route.operation.id)
                 }
             }
         } catch let problem as Problem {
@@ -131,8 +134,17 @@ extension Scheduler0 {
             throw problem
         }
         guard let named = call.header("X-Account-ID") else { return try without(.accountHeaderRequired) }
-        guard let id = Int64(goUnsigned: named), id > 0, let level = try Accounts.level(of: id, db) else {
-            return try without(.accountHeaderInvalid)
+        guard let id = Int64(goUnsigned: named), id > 0 else { return try without(.accountHeaderInvalid) }
+        guard let level = try Accounts.level(of: id, db) else {
+            guard route.needsAccount, expects(.unknownAccountsUnchecked) else {
+                return try without(.accountHeaderInvalid)
+            }
+            let message = "the real server treats the unknown account \(id) as an empty one, in which writes fail"
+            guard isOnElseReport(.unknownAccountsUnchecked, when: .status(200), message) else {
+                throw route.handlerReadsAccount && markTriggered(.missingAccountIsServerError)
+                    ? Problem.accountMissing : .accountHeaderInvalid
+            }
+            return AccountContext(id: id, apiLevel: options.apiLevel, exists: false)
         }
         return AccountContext(id: id, apiLevel: level ?? options.apiLevel)
     }

@@ -35,6 +35,8 @@ struct Request {
 struct AccountContext: Hashable {
     let id: Int64
     let apiLevel: APILevel
+    /// This can be false only under `unknown-accounts-unchecked`.
+    var exists = true
 }
 
 // MARK: - Reading the request
@@ -44,6 +46,29 @@ extension Request {
     func json(emptySecond: String? = nil) throws -> JSON {
         guard let body else { throw Problem.bodyRequired(second: emptySecond) }
         do { return try body.get() } catch { throw Problem.syntax(error) }
+    }
+
+    /// The body of `/accounts` or the AI settings, of which the real server reads only the first JSON value.
+    /// Observed: observed 6 (R24).
+    var streamedBody: Result<JSON, JSONError>? {
+        guard case .failure(let error)? = body, error.message.hasSuffix("after top-level value"),
+            let first = try? JSON.parse(Array(call.body.prefix(error.offset - 1))),
+            api.isOnElseReport(
+                .trailingTextIgnored, when: .status(200), "the real server ignores the text after the JSON")
+        else { return body }
+        return .success(first)
+    }
+
+    /// The response to deleting or archiving a row that is not listed. Observed: observed 6 (R14).
+    func deleteAgain(_ id: Int64, from table: String, else problem: Problem) throws -> HTTPResponse {
+        let wasDeleted =
+            try db.count("SELECT COUNT(*) FROM \(table) WHERE id = ? AND account_id = ?", [id, accountID]) > 0
+        guard wasDeleted, api.expects(.deletingTwiceSucceeds) else { throw problem }
+        let message = "the real server returns 204 for \(table) that are already deleted"
+        if api.isOnElseReport(.deletingTwiceSucceeds, when: .status(204), message) { return .noContent }
+        // The real server's error for an unknown row must not be predicted as well.
+        let usesRealError = problem.realServerError.map { has($0.quirk) } ?? false
+        throw usesRealError ? problem : Problem(problem.status, problem.message)
     }
 
     func fields(_ structName: String, emptySecond: String? = nil) throws -> Fields {

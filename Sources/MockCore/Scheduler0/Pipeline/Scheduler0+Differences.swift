@@ -14,6 +14,25 @@ extension Scheduler0 {
     @discardableResult
     func markTriggered(_ quirk: Quirk) -> Bool { differences.markTriggered(quirk, of: quirks) }
 
+    /// Notes a difference if the quirk is off, for a rule that is applied elsewhere or later.
+    func report(_ quirk: Quirk, _ realBehaviour: @autoclosure () -> String) {
+        _ = isOnElseReport(quirk, realBehaviour())
+    }
+
+    /// Reports a quirk that no profile reproduces, unless it was disabled by name.
+    func warn(_ quirk: Quirk, _ realBehaviour: String) {
+        _ = differences.isOnElseReport(quirk, of: [], when: .taken) { realBehaviour }
+    }
+
+    /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.
+    func expects(_ quirk: Quirk) -> Bool { differences.switches[quirk.name] != false }
+
+    /// This is false only in the replay of an older recording: see `OldRule.quirksAsRead`.
+    var hasObservedRules: Bool { !options.usesOldRule(.quirksAsRead) }
+
+    /// Whether the quirk is on, for a part of it that earlier releases lacked.
+    func hasAsObserved(_ quirk: Quirk) -> Bool { quirks.contains(quirk) && hasObservedRules }
+
     /// Builds the error response, and records the quirks that change its format as triggered.
     func response(to problem: Problem) -> HTTPResponse {
         if problem.allowed != nil { markTriggered(.noAllowHeader) }

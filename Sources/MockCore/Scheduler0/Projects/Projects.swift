@@ -19,12 +19,12 @@ enum Projects {
             WHERE account_id = ? AND date_deleted IS NULL \(page.clause)
             """, page.arguments(try request.accountID), StoredProject.init)
         return page.response(
-            total: try request.liveCount("projects"), plural: "projects", rows.map { $0.json(request.api.quirks) })
+            total: try request.liveCount("projects"), plural: "projects", rows.map { $0.response(request.api) })
     }
 
     private static func get(_ request: Request) throws -> HTTPResponse {
         guard let stored = try StoredProject.find(pathID(request), request) else { throw Problem.projectUnknown }
-        return .success(stored.json(request.api.quirks))
+        return .success(stored.response(request.api))
     }
 
     private static func create(_ request: Request) throws -> HTTPResponse {
@@ -36,7 +36,7 @@ enum Projects {
         if description.isEmpty { throw Problem.projectFieldRequired("description") }
         if let id = try StoredProject.id(named: name, request) { throw Problem.projectNameTaken(id: id) }
         let id = try insert(name: name, description: description, createdBy: createdBy, request)
-        return .success(try StoredProject.find(id, request)?.json(request.api.quirks) ?? .null, status: 201)
+        return .success(try StoredProject.find(id, request)?.response(request.api, to: fields) ?? .null, status: 201)
     }
 
     /// Adds a project and returns its ID. The caller must have checked that the name is free.
@@ -59,7 +59,7 @@ enum Projects {
         try request.db.run(
             "UPDATE projects SET description = ?, modified_by = ?, date_modified = ? WHERE id = ?",
             [description, modifiedBy, request.now, id])
-        return .success(try StoredProject.find(id, request)?.json(request.api.quirks) ?? .null)
+        return .success(try StoredProject.find(id, request)?.response(request.api, to: fields) ?? .null)
     }
 
     /// Deleting a project also deletes its jobs. Read in source: server-behaviour 4.3, DELETE.

@@ -58,4 +58,15 @@ struct StoredProject {
         members.add("deletedBy", ifSet: nil as String?)
         return members.json
     }
+
+    /// The project in a response of the API. The real server stores no authors, and echoes those that a write has sent.
+    /// Observed: observed 6 (R5).
+    func response(_ api: Scheduler0, to sent: Fields? = nil) -> JSON {
+        let stored = json(api.quirks)
+        guard api.markTriggered(.projectsLoseAuthors), var fields = stored.objectValue else { return stored }
+        let authors = ["createdBy", "modifiedBy", "deletedBy"]
+        for name in authors + ["dateModified"] { fields[name] = .none }
+        sent?.echo(texts: authors, dates: ["dateModified"], into: &fields)
+        return .object(fields)
+    }
 }

@@ -54,7 +54,7 @@ enum PromptScheduling {
         let quirks = request.api.quirks
         let created = quirks.contains(.lastExecutionUnset) ? request.now : nil
         var members: JSONObject = [
-            "project": project.json(quirks), "projectCreated": .bool(isNew),
+            "project": isNew ? project.json(quirks) : project.response(request.api), "projectCreated": .bool(isNew),
             "executor": match.executor.members(request.api).json, "executorMatchedBy": .string(match.by),
         ]
         if let reason = match.reason { members.append("executorMatchReason", .string(reason)) }

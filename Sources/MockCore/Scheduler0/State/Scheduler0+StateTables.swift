@@ -4,7 +4,7 @@ import CivilTime
 extension StateTable {
     static let scheduler0 = [
         nodes, accounts, accountFeatures, aiSettings, aiCredits, creditLedger, credentials, projects, executors, leases,
-        pulls, scripts, jobs, quotaStops, executions, tasks, promptRequests,
+        pulls, scripts, jobs, attempts, quotaStops, executions, tasks, promptRequests,
     ]
 
     private static let modified = column("dateModified", .instant, .null)
@@ -105,7 +105,7 @@ extension StateTable {
         columns: [id("executorId"), column("script", .json), count("position")],
         order: "executor_id")
 
-    private static let jobs = StateTable(
+    static let jobs = StateTable(
         name: "jobs", table: "jobs",
         columns: [
             id(), account, id("projectId"), id("executorId", .null),
@@ -114,7 +114,15 @@ extension StateTable {
             column("timezoneOffset", .int(Int64.min...Int64.max), .zero),
             column("retryMax", .int(Int64.min...Int64.max), .zero),
             column("status", .text, .text("active")), created, modified,
+            rare("startText", .text), rare("endText", .text), rare("batchId", .int(1...Int64.max)),
         ] + authors + deleted, order: "id")
+
+    private static let attempts = StateTable(
+        name: "attempts", table: "attempts",
+        columns: jobs.columns + [
+            column("webhookUrl", .text), column("webhookMethod", .text), column("webhookSecret", .text, .null),
+            column("runTime", .instant), count("earlierAttempts"), count("lastCall"), id("sharedWith", .null),
+        ], order: "id")
 
     private static let executions = StateTable(
         name: "executions", table: "executions",
@@ -123,6 +131,7 @@ extension StateTable {
             column("state", .int(Int64.min...Int64.max)), amount("version", .one), amount("queueVersion", .one),
             column("lastExecution", .instant, .null), column("nextExecution", .instant, .null),
             column("previousRun", .instant, .null), column("uniqueId", .text, .null), created,
+            rare("lastText", .text), rare("nextText", .text), rare("jobTimezone", .text), rare("jobStart", .text),
         ], order: "id")
 
     private static let tasks = StateTable(

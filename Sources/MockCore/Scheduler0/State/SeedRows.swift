@@ -137,6 +137,8 @@ final class SeedRows {
                 row["data"] = .string(data.text)
             }
             if row["executorId"] == 0 { row["executorId"] = .none }
+            keepText(of: "startDate", as: "startText", in: &row)
+            keepText(of: "endDate", as: "endText", in: &row)
             try provideProject(for: &row)
         case "executions":
             for (name, column) in Self.executionNames {
@@ -144,11 +146,23 @@ final class SeedRows {
                 guard row[column] == nil else { throw reader.fail("\(pointer)/\(name)", "is also given as \(column)") }
                 row[column] = value
             }
+            keepText(of: "lastExecution", as: "lastText", in: &row)
+            keepText(of: "nextExecution", as: "nextText", in: &row)
+            // The real server lists an outcome like this: see `Quirk.outcomesHaveNoIdentity`.
+            if row["uniqueId"] == "", row["lastExecution"].map(StateReader.isNoDate) == true { row["uniqueId"] = .none }
             let job = row["jobId"]?.intValue ?? 0
             try row.fill("projectId", .int(number("SELECT project_id FROM jobs WHERE id = ?", [job]) ?? 0))
         case "asyncTasks": try Format1.addTimer(ofTask: row, pointer: pointer, input)
         default: break
         }
+    }
+
+    /// Keeps the offset and decimals of a date. A saved text is dropped if the date beside it has been edited.
+    private func keepText(of dateKey: String, as textKey: String, in row: inout JSONObject) {
+        let date = row[dateKey]?.stringValue.flatMap(WrittenDate.init)
+        let saved = row[textKey]?.stringValue.flatMap(WrittenDate.init)
+        if let saved, saved.instant == date?.instant { return }
+        row[textKey] = date.flatMap { $0.isPlain ? .none : .some(JSON.string($0.text)) }
     }
 
     // MARK: - Accounts and projects

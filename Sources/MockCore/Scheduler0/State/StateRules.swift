@@ -85,7 +85,8 @@ struct StateRules {
     }
 
     private func checkJob(_ row: JSONObject, _ pointer: String) throws {
-        try reader.check(row["status"], at: "\(pointer)/status", among: JobStatus.allCases.map(\.rawValue))
+        let statuses = JobStatus.allCases.map(\.rawValue) + (row["dateDeleted"] == nil ? [] : [StoredJob.deletedStatus])
+        try reader.check(row["status"], at: "\(pointer)/status", among: statuses)
         // With the quirk system-account-unchecked the API stores any job of account 1, and its export has to load.
         if row["accountId"]?.intValue == Accounts.systemID, row["dateCreated"] != nil { return }
         if row["dateCreated"] == nil, let flaw = flaw(ofJob: row) {

@@ -16,6 +16,7 @@ enum AsyncTasks {
         guard var task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
+        if task.service == createJob { request.api.markTriggered(.tasksEchoJobs) }
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil

@@ -80,9 +80,9 @@ struct TaskQueue {
     private func createJobs(_ task: StoredTask, twice: Bool) throws {
         do {
             try api.engine.transaction(db) {
-                var output = try create(try values(task), account: task.accountID)
+                var output = try create(try values(task), sent: input(task), account: task.accountID)
                 if twice {
-                    let again = try create(try values(task), account: task.accountID)
+                    let again = try create(try values(task), sent: input(task), account: task.accountID)
                     // Read in source: server-behaviour 14, row 40.
                     output = ["data": .array((again.arrayValue ?? []).compactMap { $0["id"] }), "success": true]
                 }
@@ -96,15 +96,12 @@ struct TaskQueue {
         }
     }
 
-    private func bodies(_ task: StoredTask) throws -> [JobBody] {
-        guard let elements = (try? JSON.parse(task.input))?.arrayValue else { return [] }
-        return try elements.map { try JobBody($0) }
-    }
+    private func input(_ task: StoredTask) -> [JSON] { (try? JSON.parse(task.input))?.arrayValue ?? [] }
 
     /// Validates the jobs again, because their project or account may have changed since the request.
     private func values(_ task: StoredTask) throws -> [JobValues] {
         let rules = try JobRules(api: api, account: task.accountID, db)
-        return try bodies(task).map { try check($0, rules, account: task.accountID) }
+        return try input(task).map { try check(JobEcho.body(ofInput: $0), rules, account: task.accountID) }
     }
 
     private func check(_ body: JobBody, _ rules: JobRules, account: Int64) throws -> JobValues {
@@ -117,12 +114,16 @@ struct TaskQueue {
     }
 
     /// Creates the jobs and returns them as the task's output.
-    func create(_ jobs: [JobValues], account: Int64) throws -> JSON {
+    func create(_ jobs: [JobValues], sent: [JSON], account: Int64) throws -> JSON {
         let now = api.quirks.contains(.lastExecutionUnset) ? now : nil
-        return .array(
-            try jobs.map {
-                try Jobs.insert($0, account: account, api: api, db: db).json(api.quirks, lastExecution: now)
-            })
+        var batch: Int64?
+        let output = try zip(jobs, sent).map { values, sent in
+            let job = try Jobs.insert(values, account: account, batch: batch, api: api, db: db)
+            batch = batch ?? job.id
+            guard api.quirks.contains(.tasksEchoJobs) else { return job.json(api.quirks, lastExecution: now) }
+            return try JobEcho(of: sent, api.quirks).json(job, lastExecution: now)
+        }
+        return .array(output)
     }
 
     func fail(_ task: StoredTask, _ reason: String) throws {

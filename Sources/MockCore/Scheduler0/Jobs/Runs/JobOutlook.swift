@@ -13,11 +13,14 @@ struct JobOutlook {
         if schedule?.hasBegun == true, job.status == .active { return nil }
         if api.mustHold(job) { return "inactive" }
         let planner = Planner(api: api, db: db)
-        if planner.possibleRun(of: job) == nil {
+        let rules = RunRules(api)
+        if planner.possibleRun(of: job) == nil, !(rules.runsAfterEnd && schedule?.dueAt != nil) {
             if job.spec.isEmpty, job.lastRun != nil { return "completed" }
             return planner.timetable(of: job).isImpossible ? "impossible" : "ended"
         }
-        if try Quota(api: api, db: db).remaining(account: job.accountID) == 0 { return "quota" }
+        if !rules.chargesAfterAttempt, try Quota(api: api, db: db).remaining(account: job.accountID) == 0 {
+            return "quota"
+        }
         if try QuotaStops(api: api, db: db).contains(job: job.id) { return "quota" }
         if job.status == .inactive { return "inactive" }
         if let executor = job.executorID, try isWithoutLease(executor) { return "no_lease" }
@@ -34,12 +37,12 @@ struct JobOutlook {
     }
 
     func instants(count: Int) throws -> [Instant] {
-        let timetable = Planner(api: api, db: db).timetable(of: job)
+        let source = JobRuns(api: api, db: db)
         let planned = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job.id)
-        guard let run = planned?.runAt else { return [] }
+        guard let run = planned?.runAt, let running = try source.find(job.id)?.job else { return [] }
         // A retry, or a run that is late, is due after its scheduled time.
         var instants = [planned?.dueAt ?? run]
-        while instants.count < count, let next = timetable.following(run, now: instants[instants.count - 1]) {
+        while instants.count < count, let next = source.following(run, of: running, now: instants[instants.count - 1]) {
             instants.append(next)
         }
         return instants

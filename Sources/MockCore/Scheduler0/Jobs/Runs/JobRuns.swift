@@ -12,25 +12,34 @@ final class JobRuns: JobSource {
         let accountID: Int64
         let projectID: Int64
         let spec: String
-        let timezone: String
-        let start: Instant?
-        let end: Instant?
-        let retryMax: Int64
+        var timezone: String
+        var start: Instant?
+        var end: Instant?
+        var retryMax: Int64
         let isActive: Bool
-        let executorID: Int64?
+        var executorID: Int64?
         /// The type is nil if the job has no executor, or if its executor counts as deleted.
-        let executorType: ExecutorType?
+        var executorType: ExecutorType?
         let aggregates: Bool
+
+        /// The number of calls that the real server logs as one attempt.
+        func callsPerAttempt(retryMax: Int64) -> Int64 { executorType == .webhookURL ? retryMax + 1 : 1 }
     }
 
-    private let api: Scheduler0
-    private let db: Database
-    private var ledger: QuotaLedger
+    let api: Scheduler0
+    let db: Database
+    let rules: RunRules
+    let attempts: Attempts
+    var ledger: QuotaLedger
+    /// The jobs that leave the queue with the attempt that has just ended.
+    var dropped: Set<Int64> = []
 
     init(api: Scheduler0, db: Database) {
         self.api = api
         self.db = db
-        ledger = QuotaLedger(Quota(api: api, db: db))
+        rules = RunRules(api)
+        attempts = Attempts(db: db)
+        ledger = QuotaLedger(Quota(api: api, db: db), stopsAtZero: !rules.chargesAfterAttempt)
     }
 
     // MARK: Reading
@@ -66,8 +75,7 @@ final class JobRuns: JobSource {
 
     private static func run(_ row: Row) -> Run<Job> {
         let columns = row.job(Column.self)
-        // Jobs of the System account may have any retryMax. This many retries, 5 s apart, take 340 years.
-        let retryMax = min(max(0, columns[.retryMax] as Int64), Int64(Int32.max))
+        let retryMax = limited(retryMax: columns[.retryMax])
         let job = Job(
             accountID: columns[.accountID], projectID: columns[.projectID], spec: columns[.spec],
             timezone: columns[.timezone],
@@ -78,11 +86,46 @@ final class JobRuns: JobSource {
         return Run(row, job: job)
     }
 
-    func due(at instant: Instant, before sequence: Int64, limit: Int) throws -> [Run<Job>] {
-        try selection.due(at: instant, before: sequence, limit: limit, db, Self.run)
+    /// Quirks let a job have any retryMax. The largest number of retries, 5 s apart, takes 340 years.
+    private static func limited(retryMax: Int64) -> Int64 { min(max(0, retryMax), Int64(Int32.max)) }
+
+    /// Gives a run in progress the values that its attempt began with.
+    private func resumed(_ run: Run<Job>) throws -> Run<Job> {
+        guard rules.storesAttempts, run.hasBegun else { return run }
+        try attempts.load(run)
+        guard let old = attempts.current(run)?.job else { return run }
+        var run = run
+        if rules.keepsRequest { run.job.retryMax = Self.limited(retryMax: old.retryMax) }
+        if rules.keepsRequest, let executor = old.executorID, executor != run.job.executorID {
+            run.job.executorID = executor
+            run.job.executorType = try findExecutor(executor, of: run)?.type
+        }
+        if rules.rewritesFinishedJob {
+            run.job.timezone = old.timezone
+            run.job.start = old.startDate
+            run.job.end = old.endDate
+        }
+        return run
     }
 
-    func find(_ job: Int64) throws -> Run<Job>? { try selection.find(job, db, Self.run) }
+    func due(at instant: Instant, before sequence: Int64, limit: Int) throws -> [Run<Job>] {
+        let runs = try selection.due(at: instant, before: sequence, limit: limit, db, Self.run)
+        return rules.storesAttempts ? try runs.map(resumed) : runs
+    }
+
+    func find(_ job: Int64) throws -> Run<Job>? { try selection.find(job, db, Self.run).map(resumed) }
+
+    private func findExecutor(_ id: Int64, of run: Run<Job>) throws -> StoredExecutor? {
+        try StoredExecutor.find(
+            id, account: run.job.accountID, in: db, evenDeleted: api.quirks.contains(.deletedExecutorsWork))
+    }
+
+    /// The run's attempt, if its calls ignore later changes.
+    func keptAttempt(of run: Run<Job>) -> Attempts.Entry? { rules.keepsRequest ? attempts.current(run) : nil }
+
+    func job(of run: Run<Job>) throws -> StoredJob? {
+        try keptAttempt(of: run)?.job ?? StoredJob.find(run.jobID, in: db, evenDeleted: true)
+    }
 
     func planned(until limit: Instant) throws -> [Run<Job>] {
         try selection.planned(until: limit, db, Self.run)
@@ -97,47 +140,38 @@ final class JobRuns: JobSource {
             try Planner(api: api, db: db).unplan(job: run.jobID)
             return false
         }
+        if rules.chargesAfterAttempt, !run.isManual { return true }
         guard !ledger.exhausted.contains(run.job.accountID) else { return false }
         return try run.job.executorType == .local || ledger.take(account: run.job.accountID)
     }
 
-    func goesOn(_ run: Run<Job>) -> Bool { run.job.isActive && !ledger.exhausted.contains(run.job.accountID) }
-
-    /// A failed run is retried up to retryMax times, 5 s apart. A shared delivery uses the highest retryMax of its
-    /// jobs. A local executor's runs are never retried here.
-    /// Documented: product decisions, Retries. Read in source: server-behaviour 6.4 (`RealRetries`).
-    func pause(after run: Run<Job>, of runs: [Run<Job>]) throws -> Span? {
-        guard run.job.executorType != .local else { return nil }
-        let retryMax = runs.map(\.job.retryMax).max() ?? 0
-        let real = RealRetries(run.job, retryMax: retryMax)
-        let made = run.attempt + 1
-        if api.quirks.contains(.retriesOfRetries) {
-            if retryMax > 0 { api.markTriggered(.retriesOfRetries) }
-            guard made < real.calls else { return nil }
-            if real.isLastOfRound(made) { try chargeRetry(account: run.job.accountID) }
-            return real.isLastOfRound(made) ? .zero : Self.retryPause
-        }
-        guard made <= retryMax else { return nil }
-        // Even the first retry differs, in its time or in what is logged.
-        if made == 1 { _ = api.isOnElseReport(.retriesOfRetries, real.difference(retryMax: retryMax)) }
-        try chargeRetry(account: run.job.accountID)
-        return Self.retryPause
+    func goesOn(_ run: Run<Job>) -> Bool {
+        guard run.job.isActive || keptAttempt(of: run) != nil, !dropped.contains(run.jobID) else { return false }
+        return rules.chargesAfterAttempt || !ledger.exhausted.contains(run.job.accountID)
     }
 
-    private func chargeRetry(account: Int64) throws {
-        if api.markTriggered(.attemptsArePaid) {
-            _ = try ledger.take(account: account)
-        } else {
-            api.quirkState.fewerExecutions.add(1, account: account, because: .attemptsArePaid)
+    func hasEnded(_ job: Job) -> Bool { job.end.map { $0 <= api.engine.clock.now } ?? false }
+
+    func attempt(_ run: Run<Job>) throws -> Attempt {
+        let call = try call(run)
+        guard rules.storesAttempts, !run.isManual, run.job.executorType != .local else { return call }
+        switch (call, attempts.current(run)) {
+        // The later calls of an attempt have the jobs of the first. Negative numbers are no executor's.
+        case (.calls, let current?): return .calls(shared: current.sharedWith.map(-))
+        case (.ends(.success, after: .zero), _), (_, .some): break
+        case (_, nil): try attempts.begin(run)
         }
+        return call
     }
 
-    /// Read in source: server-behaviour 6.4 (`JobExecutionRetryDelay`).
-    private static let retryPause = Span.seconds(5)
+    func willShare(_ runs: inout [Run<Job>]) throws {
+        if api.markTriggered(.tiesByAscendingId) { runs.sort { $0.jobID < $1.jobID } }
+        if rules.storesAttempts { try attempts.share(runs) }
+    }
 
     /// A scripted outcome replaces the webhook. Without one, a webhook is sent only for a webhook executor with live
     /// deliveries, and other runs succeed at once. The run fails if its executor was deleted.
-    func attempt(_ run: Run<Job>) throws -> Attempt {
+    private func call(_ run: Run<Job>) throws -> Attempt {
         guard let executor = run.job.executorID else { return .ends(.success, after: .zero) }
         guard let type = run.job.executorType else {
             _ = api.isOnElseReport(
@@ -178,13 +212,23 @@ final class JobRuns: JobSource {
 
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery {
         guard let executor = runs[0].job.executorID,
-            let stored = try StoredExecutor.find(
-                executor, account: runs[0].job.accountID, in: db,
-                evenDeleted: api.quirks.contains(.deletedExecutorsWork))
+            var stored = try findExecutor(executor, of: runs[0])
         else { throw Problem.executorUnknown(runs[0].job.executorID ?? 0) }
         if stored.deletedBy != nil { api.markTriggered(.deletedExecutorsWork) }
-        let body = try Payload(api: api, db: db).body(of: runs)
-        return WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
+        if let kept = keptAttempt(of: runs[0]) {
+            stored.webhookURL = kept.webhookURL
+            stored.webhookMethod = kept.webhookMethod
+            stored.webhookSecret = kept.webhookSecret
+        }
+        return WebhookCall(executor: stored, api: api).delivery(id: id, body: Payload.body(of: try runs.map(payload)))
+    }
+
+    private func payload(of run: Run<Job>) throws -> JSON {
+        guard let job = try job(of: run) else { return .null }
+        let hasFailed = rules.retriesAttempts && attempts.current(run)?.earlierAttempts ?? 0 > 0
+        return Payload(quirks: api.quirks).single(
+            job: job.json(api.quirks), lastRun: run.lastRun, as: run.lastRun.map(job.text(ofRun:)),
+            lastOutcome: hasFailed ? .failure : run.lastOutcome)
     }
 
     /// The System account has no quota, and a local executor's runs are counted when it reports them.
@@ -205,66 +249,16 @@ final class JobRuns: JobSource {
     }
 
     func rhythm(of job: Job) -> String? {
-        "\(job.spec) \(job.timezone) \(job.start?.milliseconds ?? -1) \(job.end?.milliseconds ?? -1)"
+        let dates = "\(job.start?.milliseconds ?? -1) \(job.end?.milliseconds ?? -1)"
+        return "\(job.spec) \(job.timezone) \(dates) \(job.executorType == .local)"
     }
 
+    /// A local executor computes its own times, so the real server's rules do not apply to them.
     func following(_ run: Instant, of job: Job, now: Instant) -> Instant? {
+        timetable(of: job).following(run, now: now, job.executorType == .local ? RunRules() : rules)
+    }
+
+    func timetable(of job: Job) -> Timetable {
         api.timetables.timetable(spec: job.spec, timezone: job.timezone, start: job.start, end: job.end)
-            .following(run, now: now)
     }
-
-    // MARK: Storing results
-
-    func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws {
-        // The real server logs one failure for a whole round of webhooks.
-        if outcome == .failure, !run.isManual, api.quirks.contains(.retriesOfRetries),
-            !RealRetries(run.job, retryMax: run.job.retryMax).isLastOfRound(run.attempt + 1)
-        {
-            return
-        }
-        // The log shows no next run for a paused job, even if the real server would leave the job in the queue.
-        let isPaused = run.isManual && !run.job.isActive
-        try ExecutionLog(db: db).attempted(run, outcome, next: isPaused ? nil : next)
-    }
-
-    /// A local executor's runs are logged with its reports.
-    func planned(_ next: Instant, after run: Run<Job>) throws {
-        guard run.job.executorType != .local else { return }
-        try ExecutionLog(db: db).scheduled(
-            job: run.jobID, project: run.job.projectID, account: run.job.accountID, due: next, previous: run.runAt,
-            version: run.version + 1, at: api.engine.clock.now)
-    }
-
-    /// A local executor's one-time job stays active, and so can be pulled, until its run is reported.
-    func retire(_ run: Run<Job>) throws {
-        guard run.job.isActive, run.job.executorType != .local || !run.job.spec.isEmpty else { return }
-        try Planner(api: api, db: db).setInactive(job: run.jobID)
-    }
-
-    func close() throws { try ledger.settle() }
-}
-
-/// How the real server tries a failed run again: a webhook is called retryMax + 1 times, 5 s apart, and a recurring job
-/// goes through that retryMax + 1 times, without a pause. Read in source: server-behaviour 6.4.
-private struct RealRetries {
-    /// The number of executor calls that the real server logs as one attempt.
-    let round: Int64
-    /// The maximum number of executor calls in one run.
-    let calls: Int64
-
-    init(_ job: JobRuns.Job, retryMax: Int64) {
-        round = job.executorType == .webhookURL ? retryMax + 1 : 1
-        // No time passes between rounds, so without a limit they would block the world.
-        calls = job.spec.isEmpty ? round : round * min(retryMax + 1, 1000)
-    }
-
-    func difference(retryMax: Int64) -> String {
-        guard round > 1 else {
-            return "the real server " + (calls == 1 ? "does not retry a one-time job" : "retries without a pause")
-        }
-        let log = "the real server logs a failure only after \(round) failed calls"
-        return calls == round ? log : "\(log), and calls the executor up to \(calls) times, not \(retryMax + 1)"
-    }
-
-    func isLastOfRound(_ call: Int64) -> Bool { call % round == 0 }
 }

@@ -43,7 +43,7 @@ struct PastRuns {
         if count > Self.maximumCount { forgetOldest() }
     }
 
-    /// Whether a retry of this job has no pause before it: see `RealRetries`.
+    /// Whether a retry of this job has no pause before it: see `Retries`.
     private static func retriesAtOnce(_ job: Int64, _ db: Database, _ options: WorldOptions) throws -> Bool {
         guard options.chosenQuirks.contains(.retriesOfRetries) else { return false }
         return try db.count(

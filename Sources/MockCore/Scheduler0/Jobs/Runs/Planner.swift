@@ -35,7 +35,9 @@ struct Planner {
         if job.status == .active { try QuotaStops(api: api, db: db).forget(job: id) }
         if api.mustHold(job) { return try api.hold([id], db) }
         let next = firstRun(of: job)
-        reportDifferences(of: job, next: next)
+        // On the real server, a change never plans a first run.
+        let replans = !api.hasObservedRules || !api.expects(.plannedRunStays) || !api.expects(.idleJobsStayIdle)
+        reportDifferences(of: job, next: next, ofFirstRun: replans)
         guard let old = try schedules.find(job: id), !old.hasBegun else { return try plan(job: id) }
         guard job.status == .active else {
             // The scheduled time is kept, so a job that is resumed before it misses nothing under either profile.
@@ -43,19 +45,48 @@ struct Planner {
         }
         // On the real server, a paused job stays in the queue until it is due.
         let queued = old.dueAt ?? old.runAt.flatMap { $0 > now ? $0 : nil }
-        if let next, next != queued {
-            if let queued {
-                let message = "on the real server the next run stays at \(queued); here it is at \(next)"
-                if api.isOnElseReport(.plannedRunStays, message) {
-                    if old.dueAt == nil { try schedules.change(job: id, next: queued, version: old.version) }
-                    return
-                }
-            } else {
-                let message = "the real server does not run the job again: it left the queue while it was inactive"
-                if api.isOnElseReport(.idleJobsStayIdle, message) { return }
-            }
+        guard let queued else {
+            if !staysIdle(job, old, next: next) { try plan(job: id) }
+            return
         }
-        try plan(job: id)
+        guard try keeps(queued, of: job, next: next) else { return try plan(job: id) }
+        if old.dueAt == nil { try schedules.change(job: id, next: queued, version: old.version) }
+    }
+
+    /// Whether a queued run stays although the changed job would next run at `next`.
+    private func keeps(_ queued: Instant, of job: StoredJob, next: Instant?) throws -> Bool {
+        guard let next else {
+            guard job.endDate != nil, try !isLocal(executor: job.executorID) else { return false }
+            return api.isOnElseReport(.runsAfterEndDate, RunWarnings.afterEnd(job: job.id, at: queued))
+        }
+        var message: String { "on the real server the next run stays at \(queued); here it is at \(next)" }
+        return next != queued && api.isOnElseReport(.plannedRunStays, message)
+    }
+
+    /// Whether an active job without a queued run stays as it is.
+    private func staysIdle(_ job: StoredJob, _ old: Schedules.Entry, next: Instant?) -> Bool {
+        guard let next else { return api.hasObservedRules && api.markTriggered(.idleJobsStayIdle) }
+        // A job that stopped during its last call, and has missed no run since, is still in the real server's queue.
+        if !api.quirks.contains(.idleJobsStayIdle), !job.spec.isEmpty, let last = old.lastRun,
+            old.lastOutcome == .success,
+            timetable(of: job).following(last, now: last) == next
+        {
+            return false
+        }
+        let message = "the real server does not run the job again: it left the queue while it was inactive"
+        return api.isOnElseReport(.idleJobsStayIdle, message)
+    }
+
+    /// The real server drops a local executor's job from its queue when it is due. Observed: observed 7 (J14).
+    func leftLocalExecutor(job id: Int64) throws {
+        guard api.hasObservedRules, let old = try schedules.find(job: id), old.version > 1, !old.hasBegun else {
+            return
+        }
+        let plans = try db.count(
+            "SELECT COUNT(*) FROM executions WHERE job_id = ? AND version = ? AND unique_id IS NULL", [id, old.version])
+        let message = "the real server does not run the job again: it left the queue while its executor was local"
+        guard plans == 0, api.isOnElseReport(.idleJobsStayIdle, message) else { return }
+        try schedules.change(job: id, next: nil, version: old.version)
     }
 
     /// Plans a job that has no schedule yet. The returned job is inactive if it has already ended.
@@ -76,9 +107,9 @@ struct Planner {
     }
 
     /// Reports how the real server would schedule a new or changed job differently.
-    private func reportDifferences(of job: StoredJob, next: Instant?) {
+    private func reportDifferences(of job: StoredJob, next: Instant?, ofFirstRun: Bool = true) {
         guard job.status == .active else { return }
-        if let (quirk, onRealServer) = firstRunOnRealServer(of: job) {
+        if ofFirstRun, let (quirk, onRealServer) = firstRunOnRealServer(of: job) {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var inMock: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
             if onRealServer != documented {
@@ -89,11 +120,11 @@ struct Planner {
     }
 
     /// Logs a planned run. By default it skips a local executor's runs, which are logged when they are reported.
-    private func note(_ job: StoredJob, next: Instant?, version: Int64, evenLocal: Bool = false) throws {
+    func note(_ job: StoredJob, next: Instant?, version: Int64, evenLocal: Bool = false) throws {
         guard let next, try evenLocal || !isLocal(executor: job.executorID) else { return }
         try ExecutionLog(db: db).scheduled(
             job: job.id, project: job.projectID, account: job.accountID, due: next, previous: job.lastRun,
-            version: version, at: now)
+            version: version, at: now, writtenAs: api.quirks.contains(.datesKeepOffset) ? job : nil)
     }
 
     private func firstRun(of job: StoredJob) -> Instant? {
@@ -167,35 +198,4 @@ struct Planner {
         return try db.count("SELECT COUNT(*) FROM executors WHERE id = ? AND type = 'local'", [executor]) > 0
     }
 
-    // MARK: All jobs of an account
-
-    /// Read in source: server-behaviour 9.2 (feature 3).
-    func activateAll(ofAccount account: Int64) throws {
-        let ids = try db.all(
-            "SELECT id FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'inactive' ORDER BY id",
-            [account]
-        ) { $0[0] as Int64 }
-        try db.run(
-            "UPDATE jobs SET status = 'active' WHERE account_id = ? AND date_deleted IS NULL", [account])
-        for id in ids {
-            try QuotaStops(api: api, db: db).forget(job: id)
-            try plan(job: id)
-        }
-    }
-
-    /// Deactivates the account's jobs, as when its quota is used up.
-    /// Read in source: server-behaviour 6.6 (changed by `system`).
-    func deactivateAll(ofAccount account: Int64) throws {
-        let owned = Set(try db.all("SELECT id FROM jobs WHERE account_id = ?", [account]) { $0[0] as Int64 })
-        let source = JobRuns(api: api, db: db)
-        for job in try schedules.waiting() where owned.contains(job) {
-            try api.engine.noteStopped(job, of: source)
-            try unplan(job: job)
-        }
-        try db.run(
-            """
-            UPDATE jobs SET status = 'inactive', modified_by = 'system', date_modified = ?
-            WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'
-            """, [now, account])
-    }
 }

@@ -17,9 +17,16 @@ struct Quota {
         let reset =
             try db.first("SELECT next_reset_date FROM accounts WHERE id = ?", [account]) { $0[0] as Instant? } ?? nil
         let isRenewed = !api.quirks.contains(.executionsNeverRenewed)
+        // The run that finds the quota used up still happens.
+        let unpaid: Int64 = api.quirks.contains(.quotaCheckedAfterAttempt) ? 1 : 0
+        func runs(_ count: Int64) -> Int64 { min(count, .max - unpaid) + unpaid }
         return RemainingQuota(
-            id: account, left: try remaining(account: account),
-            renewal: isRenewed ? try reset.map { ($0, try monthly(account: account)) } : nil)
+            id: account, left: runs(try remaining(account: account)),
+            renewal: isRenewed ? try reset.map { ($0, runs(try monthly(account: account))) } : nil)
+    }
+
+    func reportCount(account: Int64) throws {
+        api.quirkState.fewerExecutions.reportCount(api, account: account, left: try remaining(account: account))
     }
 
     /// Read in source: server-behaviour 6.6 (limits of 7.4).
@@ -64,21 +71,13 @@ struct Quota {
 
     // MARK: Spending
 
-    /// Subtracts `runs` from the quota, stopping at 0. Unlike `spend`, it deactivates no job.
+    /// Subtracts `runs` from the quota, stopping at 0. It deactivates no job.
     func take(_ runs: Int64, account: Int64) throws {
         guard runs > 0, account != Accounts.systemID else { return }
         try db.run(
             "UPDATE accounts SET execution_count = MAX(0, execution_count - ?) WHERE id = ?", [runs, account])
     }
 
-    /// Subtracts `runs` from the quota, and deactivates the account's jobs if none is left.
-    func spend(_ runs: Int64, account: Int64) throws {
-        guard runs > 0, account != Accounts.systemID else { return }
-        try take(runs, account: account)
-        if try remaining(account: account) == 0 {
-            try QuotaStops(api: api, db: db).stop(account: account)
-        }
-    }
 }
 
 /// Tracks quotas in memory during a batch of runs, so that they are not read and written for each run.
@@ -88,7 +87,13 @@ struct QuotaLedger {
     private var spent: [Int64: Int64] = [:]
     private(set) var exhausted: Set<Int64> = []
 
-    init(_ quota: Quota) { self.quota = quota }
+    /// Whether the jobs stop with the last execution, and not only when another is needed.
+    private let stopsAtZero: Bool
+
+    init(_ quota: Quota, stopsAtZero: Bool) {
+        self.quota = quota
+        self.stopsAtZero = stopsAtZero
+    }
 
     /// Counts one run against the quota. Returns false if the quota was already used up.
     mutating func take(account: Int64) throws -> Bool {
@@ -100,14 +105,14 @@ struct QuotaLedger {
         }
         remaining[account] = left - 1
         spent[account, default: 0] += 1
-        if left == 1 { exhausted.insert(account) }
+        if left == 1, stopsAtZero { exhausted.insert(account) }
         return true
     }
 
     /// Stores the counts, and deactivates the jobs of accounts whose quota is used up.
     func settle() throws {
-        for (account, runs) in spent.sorted(by: { $0.key < $1.key }) { try quota.spend(runs, account: account) }
-        for account in exhausted.sorted() where spent[account] == nil {
+        for (account, runs) in spent.sorted(by: { $0.key < $1.key }) { try quota.take(runs, account: account) }
+        for account in exhausted.sorted() {
             try QuotaStops(api: quota.api, db: quota.db).stop(account: account)
         }
     }
@@ -126,14 +131,14 @@ struct RealQuotaDeficit {
     }
 
     /// Reports a difference if the real server would return another execution count for this account.
-    func reportCount(_ api: Scheduler0, account: Int64) {
-        guard let fewer = counts[account], fewer.count != 0 else { return }
+    func reportCount(_ api: Scheduler0, account: Int64, left: Int64) {
+        guard let fewer = counts[account], fewer.count < 0 || fewer.count > 0 && left > 0 else { return }
         _ = api.isOnElseReport(fewer.because, "the real server has a different execution count for account \(account)")
     }
 
     func report(_ api: Scheduler0, account: Int64, left: Int64) {
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
-        let message = "account \(account) would have no executions left on the real server, and its jobs would not run"
+        let message = "account \(account) would have no executions left on the real server, and its jobs would stop"
         _ = api.isOnElseReport(fewer.because, message)
     }
 }

@@ -15,10 +15,10 @@ struct ScheduleWarnings {
         let zone = timetable.zone
         func local(_ instant: Instant) -> String { instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant)) }
         let busy = "the real server keeps a CPU core busy searching for the next run"
-        if spec.isImpossible { return warn(.endlessCronSearch, "spec `\(spec)` never matches: \(busy)") }
+        if spec.isImpossible { return api.warn(.endlessCronSearch, "spec `\(spec)` never matches: \(busy)") }
         if let run = spec.firstUnreachableRun(during: start...end, in: zone) {
             let gap = "spec `\(spec)` has no match for over five years before \(local(run))"
-            warn(.endlessCronSearch, "\(gap): \(busy)")
+            api.warn(.endlessCronSearch, "\(gap): \(busy)")
             if run <= timetable.end ?? run {
                 _ = api.isOnElseReport(.cronSearchFiveYears, "\(gap): the real server never finds that run")
             }
@@ -28,14 +28,10 @@ struct ScheduleWarnings {
             _ = api.isOnElseReport(.repeatedHourRunsTwice, message)
         }
         if let change = spec.firstUnusualClockChange(during: start...end, in: zone) {
-            warn(
+            api.warn(
                 .unusualClockChanges,
                 "the real server may lose or add runs when the clocks change in \(zone), next at \(local(change))")
         }
     }
 
-    /// Reports a quirk that no profile reproduces, unless it was disabled by name.
-    private func warn(_ quirk: Quirk, _ message: String) {
-        _ = api.differences.isOnElseReport(quirk, of: [], when: .taken) { message }
-    }
 }

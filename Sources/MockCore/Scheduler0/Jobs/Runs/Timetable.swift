@@ -8,8 +8,8 @@ struct Timetable {
     /// A one-time job has no spec.
     let spec: CronSpec?
     let zone: Zone
-    let start: Instant?
-    let end: Instant?
+    var start: Instant?
+    var end: Instant?
 
     /// The first run at or after `now`, or nil if there is none. Without a start date, `@every` counts from `created`.
     func first(from now: Instant, created: Instant, lastRun: Instant?) -> Instant? {
@@ -42,6 +42,14 @@ struct Timetable {
     /// The first run that is later than both `run` and `now`, so missed runs are skipped.
     func following(_ run: Instant, now: Instant) -> Instant? {
         first(from: max(run, now) + Self.tick, created: run, lastRun: run)
+    }
+
+    /// Like `following(_:now:)`, with the real server's ways of ignoring the dates. Observed: observed 7 (J2, J9).
+    func following(_ run: Instant, now: Instant, _ rules: RunRules) -> Instant? {
+        var timetable = self
+        if rules.ignoresChangedStart { timetable.start = nil }
+        if rules.runsAfterEnd, let end, max(run, now) < end { timetable.end = nil }
+        return timetable.following(run, now: now)
     }
 
     /// The smallest step of a clock.

@@ -1,0 +1,51 @@
+import CivilTime
+
+/// Reads a job's startDate and endDate. The real server requires an offset, and reads `Z` as the job's time zone. It
+/// stores `+00:00` as `Z`, so the next PUT moves such a date. Observed: observed 6 (R2, R3).
+struct JobDates {
+    let api: Scheduler0
+    let zone: Zone
+    /// The JSON pointer of the job.
+    let place: String
+    let isNew: Bool
+
+    func read(_ given: String?, _ name: String, isSent: Bool) throws -> WrittenDate? {
+        guard let text = given.map({ GoTime.normalized($0, api.options) }),
+            let instant = try Fields.date(text, field: "Job.\(name)", in: zone)
+        else { return nil }
+        let pointer = "\(place)/\(name)"
+        if Instant(rfc3339: text) == nil { try api.refuse(.datesNeedOffset, .dateWithoutOffset(text), at: pointer) }
+        // Normalising loses the offset, so the zone's is assumed.
+        let date = given.flatMap(WrittenDate.init) ?? WrittenDate(instant, in: zone)
+        guard text.hasSuffix("Z"), zone.offsetSeconds(at: instant) != 0 else { return date }
+        if isSent { return readZulu(date, at: pointer) }
+        let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
+        return api.differences.advising(advice) { readZulu(date, at: pointer) }
+    }
+
+    /// The text to store beside a date's instant. Without one, the date has the offset of the job's time zone.
+    func storedText(of date: WrittenDate?) -> String? {
+        guard let date, api.hasObservedRules else { return nil }
+        // Lists are sorted by the text under this quirk.
+        if !date.isPlain, api.markTriggered(.datesKeepOffset) { return date.text }
+        return date == WrittenDate(date.instant, in: zone) ? nil : date.text
+    }
+
+    private func readZulu(_ date: WrittenDate, at pointer: String) -> WrittenDate {
+        let local = api.hasObservedRules ? date.readAsLocal(in: zone) : readAsLocalByOldRule(date.instant)
+        // In an update, shifting a date that has already passed affects no run, and so is not reported.
+        let matters = isNew || date.instant > api.engine.clock.now || api.hasAsObserved(.zuluDatesAreLocal)
+        let message = "the real server reads \(date.instant) as local time: \(local.instant)"
+        if matters, local.instant != date.instant, api.isOnElseReport(.zuluDatesAreLocal, at: pointer, message) {
+            return local
+        }
+        // The real server moves a date only once, so a later PUT must not report it again.
+        return api.quirks.contains(.datesKeepOffset) ? date : date.converted(to: zone)
+    }
+
+    private func readAsLocalByOldRule(_ instant: Instant) -> WrittenDate {
+        switch zone.resolve(Zone.utc.civil(at: instant)) {
+        case .unique(let local), .overlap(let local, _), .gap(let local): WrittenDate(local, in: zone)
+        }
+    }
+}

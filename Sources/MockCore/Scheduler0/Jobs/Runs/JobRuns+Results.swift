@@ -1,0 +1,72 @@
+import CivilTime
+import Scheduler0API
+
+/// Stores the results of runs in the execution log, the quota and the job.
+extension JobRuns {
+    func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws {
+        var isFirstAttempt = run.attempt == 0
+        if rules.retriesAttempts, !run.isManual {
+            let retries = Retries(run, retryMax: run.job.retryMax, stored: attempts.current(run))
+            // The real server logs one failure for all calls of an attempt.
+            guard outcome == .success || retries.endsAttempt else { return }
+            isFirstAttempt = retries.earlierAttempts == 0
+        }
+        // The log shows no next run for a paused job, even if the real server would leave the job in the queue.
+        let isPaused = run.isManual && !run.job.isActive
+        let job = rules.logsStartDate ? try job(of: run) : nil
+        try ExecutionLog(db: db).attempted(
+            run, outcome, next: isPaused ? nil : next,
+            start: job.map { $0.writtenStart?.text ?? $0.dateCreated.rfc3339() },
+            at: rules.logsStartDate ? api.engine.clock.now : run.attemptAt)
+        if rules.chargesAfterAttempt, isFirstAttempt || api.quirks.contains(.attemptsArePaid) { try charge(run) }
+    }
+
+    /// Observed: observed 7 (J7).
+    private func charge(_ run: Run<Job>) throws {
+        guard !run.isManual, run.job.executorType != .local else { return }
+        if try ledger.take(account: run.job.accountID) { return }
+        api.markTriggered(.quotaCheckedAfterAttempt)
+        dropped.insert(run.jobID)
+    }
+
+    /// A local executor's runs are logged with its reports.
+    func planned(_ next: Instant, after run: Run<Job>) throws {
+        guard run.job.executorType != .local else { return }
+        if let end = run.job.end, next > end { api.markTriggered(.runsAfterEndDate) }
+        let needsTexts = rules.logsOffsets && (run.job.timezone != "UTC" || run.runAt == run.job.start)
+        try ExecutionLog(db: db).scheduled(
+            job: run.jobID, project: run.job.projectID, account: run.job.accountID, due: next, previous: run.runAt,
+            version: run.version + 1, at: api.engine.clock.now, writtenAs: needsTexts ? job(of: run) : nil)
+        // The job was paused or deleted during an attempt that ignores changes.
+        if !run.job.isActive { try Planner(api: api, db: db).unplan(job: run.jobID) }
+    }
+
+    func retire(_ run: Run<Job>) throws {
+        if run.job.executorType == .local {
+            // A one-time job stays active, and so can be pulled, until its run is reported.
+            if run.job.spec.isEmpty || api.hasObservedRules && api.markTriggered(.reportedJobsStayActive) { return }
+        } else {
+            if run.job.isActive { reportRunAfterEnd(run) }
+            if rules.rewritesFinishedJob, !dropped.contains(run.jobID) { return try rewriteFinishedJob(run) }
+        }
+        if run.job.isActive { try Planner(api: api, db: db).setInactive(job: run.jobID) }
+    }
+
+    private func reportRunAfterEnd(_ run: Run<Job>) {
+        let late = timetable(of: run.job).following(
+            run.runAt, now: api.engine.clock.latest, RunRules(runsAfterEnd: true))
+        if let late { api.report(.runsAfterEndDate, RunWarnings.afterEnd(job: run.jobID, at: late)) }
+    }
+
+    /// Observed: observed 7 (J6, J17).
+    private func rewriteFinishedJob(_ run: Run<Job>) throws {
+        try attempts.restoreJob(of: run)
+        try db.run(
+            "UPDATE jobs SET status = 'inactive', date_modified = COALESCE(date_modified, ?) WHERE id = ?",
+            [api.engine.clock.now, run.jobID])
+    }
+
+    func finished(_ run: Run<Job>) throws { try attempts.forget(run) }
+
+    func close() throws { try ledger.settle() }
+}

@@ -1,0 +1,79 @@
+import CivilTime
+import Scheduler0API
+
+/// Reports the changes that the real server loses or ignores because a run is in progress, and those that make it crash.
+/// Observed: observed 7 (J1, J5, J6, J9).
+struct RunWarnings {
+    let api: Scheduler0
+    let db: Database
+
+    static func afterEnd(job: Int64, at run: Instant) -> String {
+        "the real server runs job \(job) once more after its endDate, at \(run)"
+    }
+
+    func report(changeOf old: StoredJob, to new: StoredJob) throws {
+        if old.status == .inactive, new.status == .active { try report(activationOf: new) }
+        guard let run = try runInProgress(of: old.id) else { return }
+        let changesRequest = old.data != new.data || old.executorID != new.executorID || old.retryMax != new.retryMax
+        let changesTimes = old.startDate != new.startDate || old.endDate != new.endDate || old.timezone != new.timezone
+        if awaitsRetry(run), changesRequest || new.status == .inactive { reportRetries(of: old.id) }
+        if isLastRun(spec: old.spec, end: old.endDate) {
+            guard changesRequest || changesTimes else { return }
+            api.report(
+                .finishedJobsAreRewritten, "the real server undoes this change when the last run of job \(old.id) ends")
+        } else if changesTimes, new.status == .active, api.hasObservedRules {
+            let times = [old, new].map {
+                Planner(api: api, db: db).timetable(of: $0).following(run.runAt, now: api.engine.clock.now)
+            }
+            guard let stays = times[0], stays != times[1] else { return }
+            api.report(.plannedRunStays, "on the real server the next run stays at \(stays)")
+        }
+    }
+
+    func report(deletionOf job: Int64) throws {
+        guard let run = try runInProgress(of: job) else { return }
+        if awaitsRetry(run) { reportRetries(of: job) }
+        guard isLastRun(spec: run.job.spec, end: run.job.end) else { return }
+        api.report(
+            .finishedJobsAreRewritten,
+            "the real server brings the deleted job \(job) back, inactive, when its last run ends")
+    }
+
+    func report(newURLOf executor: Int64) throws {
+        for job in try schedules.retrying() {
+            guard let run = try runInProgress(of: job), run.job.executorID == executor, awaitsRetry(run) else {
+                continue
+            }
+            return reportRetries(of: job)
+        }
+    }
+
+    func report(activationOf job: StoredJob) throws {
+        guard job.spec.isEmpty, job.lastRun != nil, try !Planner(api: api, db: db).isLocal(executor: job.executorID)
+        else { return }
+        api.warn(
+            .finishedJobsCrashServer,
+            "the real server crashes at every start once the finished one-time job \(job.id) is active again")
+    }
+
+    func reportRetries(of job: Int64) {
+        api.report(.attemptsKeepTheirRequest, "the real server still retries job \(job), with its old body and URL")
+    }
+
+    private var schedules: Schedules { Schedules(engine: api.engine, db: db, source: JobRuns.number) }
+
+    private func runInProgress(of job: Int64) throws -> Run<JobRuns.Job>? {
+        guard try schedules.find(job: job)?.hasBegun == true, let run = try JobRuns(api: api, db: db).find(job) else {
+            return nil
+        }
+        return run.job.executorType == .local ? nil : run
+    }
+
+    private func awaitsRetry(_ run: Run<JobRuns.Job>) -> Bool {
+        run.job.executorType == .webhookURL && run.pending == nil && run.dueAt > run.attemptAt
+    }
+
+    private func isLastRun(spec: String, end: Instant?) -> Bool {
+        spec.isEmpty || end.map { $0 <= api.engine.clock.now } ?? false
+    }
+}
