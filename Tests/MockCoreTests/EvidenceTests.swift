@@ -33,7 +33,7 @@ import WireJSON
         #expect(read["startDate"] == "2026-01-01T00:00:00Z")
     }
 
-    @Test func aZuluDateDriftsWithEachChange() throws {
+    @Test func aZuluDateMovesOnlyOnce() throws {
         let test = try real()
         let job = test.soundJob(["timezone": "America/New_York", "startDate": "2026-01-02T09:00:00Z"])
         var dates = [test.get(job)["startDate"]]
@@ -41,7 +41,7 @@ import WireJSON
             _ = test.call("PUT", "/jobs/\(job)", ["projectId": 123, "modifiedBy": "t"])
             dates.append(test.get(job)["startDate"])
         }
-        #expect(dates == ["2026-01-02T14:00:00Z", "2026-01-02T19:00:00Z", "2026-01-03T00:00:00Z"])
+        #expect(dates == Array(repeating: "2026-01-02T09:00:00-05:00", count: 3))
     }
 
     @Test(arguments: [(false, nil), (true, "0001-01-01T00:00:00Z")] as [(Bool, String?)])

@@ -6,10 +6,11 @@ import WireJSON
 /// The rules of the recordings in `Fixtures/server-2026`, in situations that those do not have.
 @Suite struct ObservedRuleTests {
     private func server(database: String? = nil) throws -> TestWorld {
-        try TestWorld(database: database) {
-            $0.profile = .server
-            $0.quirks = ["task-events-first": false]
-        }
+        try TestWorld(
+            {
+                $0.profile = .server
+                $0.quirks = ["task-events-first": false]
+            }, database: database)
     }
 
     private func ids(_ test: TestWorld) -> [Int64]? {

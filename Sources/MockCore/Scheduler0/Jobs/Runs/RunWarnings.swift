@@ -70,7 +70,7 @@ struct RunWarnings {
     }
 
     private func awaitsRetry(_ run: Run<JobRuns.Job>) -> Bool {
-        run.job.executorType == .webhookURL && run.pending == nil && run.dueAt > run.attemptAt
+        run.job.executorType == .webhookURL && run.pending == nil && run.dueAt > api.engine.clock.now
     }
 
     private func isLastRun(spec: String, end: Instant?) -> Bool {
