@@ -17,7 +17,7 @@ OPERATION_EXTENSIONS = {
     "x-required-scope", "x-account-header", "x-account-read-by-handler", "x-writes", "x-bypasses-leader-check", "x-alias-of",
     "x-ignored-fields", "x-successor",
 }
-RESPONSE_EXTENSIONS = {"x-provoked-by"}
+RESPONSE_EXTENSIONS = {"x-provoked-by", "x-only-validated"}
 
 # A misspelt keyword would check nothing, so only these may be used.
 SCHEMA_KEYWORDS = {

@@ -285,6 +285,9 @@ extension TestWorld {
         case .outcomesHaveNoIdentity, .runsAfterEndDate:
             let job = soundJob(["endDate": "2026-01-01T12:00:00Z"])
             return try fired("P3D") + "\(log(job))"
+        case .finishingSetsDateModified:
+            let job = soundJob(["spec": nil])
+            return try fired("P1D") + get(job).text
         case .attemptsKeepTheirRequest, .finishedJobsAreRewritten:
             _ = control("PUT", "executors/456/outcomes", ["outcomes": [], "then": "failure"])
             let job = soundJob(["spec": nil, "retryMax": 2])

@@ -80,7 +80,7 @@ def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
 
         with gateway(respond) as front:
             profile, printed = calibrate(front.url, file, *KEY)
-    assert all(profile["quirks"].values())
+    assert [name for name, is_present in profile["quirks"].items() if not is_present] == ["empty-page-is-null"]
     for name in ["executor-required", "dates-need-offset", "order-by-modified-by-fails", "cron-seconds-first"]:
         assert re.search(rf"^{name} +undecided +fits neither", printed, re.MULTILINE)
 

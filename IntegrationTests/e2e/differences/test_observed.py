@@ -82,7 +82,7 @@ def test_a_finished_task_first_has_no_output(real):
 def test_a_job_in_the_repeated_hour_runs_twice(real, documented):
     job = {"spec": "0 30 2 * * *", "timezone": "Europe/Berlin", "startDate": "2027-10-30T02:30:00+02:00"}
     for api, differs, fired in [(real, "", 4), (documented, "repeated-hour-runs-twice", 3)]:
-        api.create(**job, endDate="2027-10-31T02:29:59+01:00")
+        api.create(**job, endDate="2027-10-31T02:30:00+02:00")
         assert api.differs == ""
         api.create(**job)
         assert api.differs == differs

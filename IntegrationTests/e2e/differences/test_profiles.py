@@ -177,4 +177,6 @@ def test_the_advice_on_a_stored_date_is_to_send_it_again(scheduler0_mock, field)
         return [each["instead"] for each in differences if each["name"] == "zulu-dates-are-local"]
 
     assert advice_after(date) == []
+    assert advice_after({}) == []
+    assert advice_after({field: "2026-07-01T13:00:00+00:00"}) == []
     assert advice_after({})[0].startswith(f"Send {field} again in the PUT")

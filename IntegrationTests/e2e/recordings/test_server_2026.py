@@ -58,7 +58,7 @@ WARNINGS = {
     "stop-during-retries": ["attempts-keep-their-request", "deleted-jobs-readable", "retries-of-retries"],
     "test-invoke-retries": ["test-invoke-retries"],
     "update-dates": ["planned-run-stays", "runs-after-end-date"],
-    "update-during-retries": ["attempts-keep-their-request", "retries-of-retries"],
+    "update-during-retries": ["attempts-keep-their-request", "executor-update-answers-first", "retries-of-retries"],
     "updates": ["executor-update-answers-first"],
     "zone": ["first-run-at-start-date"],
     "zone-and-z": ["zulu-dates-are-local"],

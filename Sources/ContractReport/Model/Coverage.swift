@@ -75,13 +75,15 @@ package struct Coverage: Sendable, Hashable {
         let prefix = document.serverPrefixes.first ?? ""
         let fields = source.map(ResponseFields.init)
         rows = document.operations.map { operation in
+            // A status that is documented later must not lower the coverage that users already reach.
+            let responses = operation.responses.filter { $0.extensions["x-only-validated"] != true }
             var row = Row(
                 operationID: operation.id, method: operation.method, path: prefix + operation.pathTemplate,
-                documented: operation.responses.map(\.status).sorted { $0.rank < $1.rank })
+                documented: responses.map(\.status).sorted { $0.rank < $1.rank })
             row.successor = operation.extensions["x-successor"]?.stringValue
             row.parameters.all = Set(operation.parameters.filter { $0.location == .query }.map(\.name))
             row.requestFields.all = Set(operation.bodyOutline?.fieldPointers ?? [])
-            for response in operation.responses {
+            for response in responses {
                 guard let found = fields?.fields(ofResponseAt: response.pointer), !found.isEmpty else { continue }
                 row.fields[response.status] = found
             }

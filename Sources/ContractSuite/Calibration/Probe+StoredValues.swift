@@ -52,6 +52,7 @@ extension Probe {
                 "a task's input has \(hasAccount == true ? "an" : "no") accountId")
         },
         Probe("test-jobs-are-bare") { server in
+            try server.needsMayHarm("makes the server call a webhook")
             let executor = try await server.deadWebhookExecutor()
             let result = try await server.send("POST", "/executors/\(executor)/test-invoke", [:]).required(200)
             let hasID = result["payload"]?["job"]?.objectValue?.keys.contains("id")

@@ -26,14 +26,16 @@ extension Probe {
         },
         Probe("unknown-accounts-unchecked") { server in
             try server.needs(server.test.callers.login != nil, SkipReason.noLogin)
+            // A server without accounts ignores the header.
+            _ = try await server.read("/accounts/\(server.test.home.account)")
             let client = server.test.client
             let caller = RawCaller.client(client.authenticated(by: client.authentication, account: RowID.unknown))
             return try await server.test.raw("GET", "/projects?limit=1&offset=0", as: caller)
                 .decides("GET /projects of an unknown account", present: 200, absent: .error(400, "account"))
         },
         Probe("trailing-text-ignored") { server in
-            // Every server rejects a request without a body, so the settings stay as they are.
-            try await server.send("PUT", "/ai/settings")
+            try server.needsMayHarm("sends an invalid update of the AI settings")
+            return try await server.send("PUT", "/ai/settings")
                 .decides("PUT /ai/settings without a body", present: .error(422, "EOF"), absent: .error(400, "body"))
         },
     ]

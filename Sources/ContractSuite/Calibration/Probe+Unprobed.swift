@@ -33,6 +33,7 @@ extension Probe {
         undecided("feature-three-requeues-jobs", "never probed: adding feature 3 can crash the server"),
         undecided("quota-checked-after-attempt", "needs an exhausted execution quota"),
         undecided("outcomes-have-no-identity", "needs a job that runs"),
+        undecided("finishing-sets-date-modified", "needs a job that runs"),
         undecided("runs-after-end-date", "needs a job that runs"),
         undecided("attempts-keep-their-request", "needs a job that runs and calls a receiver"),
         undecided("finished-jobs-are-rewritten", "needs a job that runs and calls a receiver"),

@@ -623,8 +623,8 @@ extension Quirk {
         case .finishedJobsAreRewritten:
             QuirkFacts(
                 [128], "A job can be changed or deleted during its last run.",
-                server: "After that run the job is stored as it was before, but inactive and with a dateModified. A "
-                    + "change is lost, and a deleted job returns.",
+                server: "After that run the job is stored as it was before, but inactive. A change is lost, and a "
+                    + "deleted job returns.",
                 instead: "Let the handler create a new job instead, and delete a finished job only once it is "
                     + "inactive.")
         case .quotaCheckedAfterAttempt:
@@ -645,6 +645,11 @@ extension Quirk {
                 [131], "A test invocation calls the executor once.",
                 server: "A failed call is repeated up to retryMax times, 5 s apart, before the response is sent.",
                 instead: "Leave retryMax out of a test invocation.")
+        case .finishingSetsDateModified:
+            QuirkFacts(
+                [132], "dateModified is the time of a job's last update.",
+                server: "A job that was never updated gets a dateModified when its last run ends.",
+                instead: "Read modifiedBy to find out whether somebody has changed a job.", isReported: false)
         }
     }
 }

@@ -138,6 +138,7 @@ public enum Quirk: Int, CaseIterable, Sendable {
     case quotaCheckedAfterAttempt
     case featureThreeRequeuesJobs
     case testInvokeRetries
+    case finishingSetsDateModified
 
     /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
     package var isWarningOnly: Bool {

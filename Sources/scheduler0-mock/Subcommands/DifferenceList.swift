@@ -81,6 +81,12 @@ struct DifferenceList: ParsableCommand {
 
         \(table { $0.isWarningOnly })
 
+        ## Quirks of no profile
+
+        Only `--quirk NAME` enables these.
+
+        \(table { $0.isRefuted })
+
         ## Quirks that never warn
 
         These change the format of a response or depend on timing, and the mock cannot tell whether your client is
@@ -88,12 +94,6 @@ struct DifferenceList: ParsableCommand {
         longest path for a job-creation task: state 1, then state 2 without output, then the complete task.
 
         \(table { !$0.facts.isReported && !$0.isRefuted })
-
-        ## Quirks of no profile
-
-        Only `--quirk NAME` enables these.
-
-        \(table { $0.isRefuted })
 
         """
     }

@@ -65,7 +65,7 @@ struct ListPage {
     /// Ties are ordered by ID, so that pages are stable. Observed: observed 6 (R3, R4).
     private static func order(by column: String, _ direction: String, ofJobs: Bool, _ request: Request) -> String {
         if column == "id" { return "id \(direction)" }
-        let key = (request.has(.datesKeepOffset) ? textKeys[column] : nil) ?? column
+        let key = sortKey(column, request.api)
         let documented = "\(key) \(direction), id \(direction)"
         guard direction == "DESC" else { return documented }
         // The real server's clock moves between two requests, unlike a frozen one, so only the jobs of a batch tie.
@@ -74,10 +74,13 @@ struct ListPage {
         return isFromClock ? "\(key) DESC, COALESCE(batch_id, id) DESC, id" : "\(key) DESC, id"
     }
 
-    private static let textKeys = [
-        "start_date": WrittenDate.sortKey(text: "start_text", instant: "COALESCE(start_date, date_created)"),
-        "end_date": WrittenDate.sortKey(text: "end_text", instant: "end_date"),
-    ]
+    /// Jobs are sorted by the dates that they show.
+    private static func sortKey(_ column: String, _ api: Scheduler0) -> String {
+        guard let text = ["start_date": "start_text", "end_date": "end_text"][column] else { return column }
+        let hasDefault = column == "start_date" && api.hasAsObserved(.firstRunAtOnce)
+        let instant = hasDefault ? "COALESCE(start_date, date_created)" : column
+        return api.quirks.contains(.datesKeepOffset) ? WrittenDate.sortKey(text: text, instant: instant) : instant
+    }
 
     /// The ORDER BY and LIMIT clauses.
     var clause: String { "ORDER BY \(order) LIMIT ? OFFSET ?" }

@@ -32,9 +32,11 @@ extension APIDocument {
         }
         guard operation.extensions["x-required-scope"] != .none else { return .none }
         let responses = source["paths"]?[operation.pathTemplate]?[operation.method.lowercased()]?["responses"]
-        let content = resolved(responses?[String(status)])?["content"]?["application/json"]
+        guard let response = resolved(responses?[String(status)]), response["x-only-validated"] != true else {
+            return .none
+        }
+        let content = response["content"]?["application/json"]
         var candidates = (content?["examples"]?.objectValue ?? [:]).compactMap { resolved($0.value) }
-        candidates.removeAll { $0["x-for-faults"] == false }
         if !api.options.usesOldRule(.examplesIgnoreProfile) {
             let ofServer = candidates.filter { $0["summary"] == "profile server" }
             let others = candidates.filter { $0["summary"] != "profile server" }

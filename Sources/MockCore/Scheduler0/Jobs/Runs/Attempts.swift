@@ -82,7 +82,6 @@ final class Attempts {
 
     /// Undoes every change to the job since the attempt began, even its deletion.
     func restoreJob(of run: Run<JobRuns.Job>) throws {
-        guard current(run) != nil else { return }
         try db.run(
             "UPDATE jobs SET (\(Self.jobList)) = (SELECT \(Self.jobList) FROM attempts WHERE id = ?1) WHERE id = ?1",
             [run.jobID])

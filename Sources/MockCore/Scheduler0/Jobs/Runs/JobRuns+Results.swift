@@ -41,29 +41,28 @@ extension JobRuns {
         if !run.job.isActive { try Planner(api: api, db: db).unplan(job: run.jobID) }
     }
 
+    /// Observed: observed 7 (J6, J14, J17).
     func retire(_ run: Run<Job>) throws {
         if run.job.executorType == .local {
             // A one-time job stays active, and so can be pulled, until its run is reported.
             if run.job.spec.isEmpty || api.hasObservedRules && api.markTriggered(.reportedJobsStayActive) { return }
-        } else {
-            if run.job.isActive { reportRunAfterEnd(run) }
-            if rules.rewritesFinishedJob, !dropped.contains(run.jobID) { return try rewriteFinishedJob(run) }
+        } else if run.job.isActive {
+            reportRunAfterEnd(run)
         }
-        if run.job.isActive { try Planner(api: api, db: db).setInactive(job: run.jobID) }
+        let isRewritten = rules.rewritesFinishedJob && attempts.current(run) != nil && !dropped.contains(run.jobID)
+        if isRewritten { try attempts.restoreJob(of: run) }
+        guard run.job.isActive || isRewritten else { return }
+        try Planner(api: api, db: db).setInactive(job: run.jobID)
+        guard api.markTriggered(.finishingSetsDateModified) else { return }
+        try db.run(
+            "UPDATE jobs SET date_modified = ? WHERE id = ? AND date_modified IS NULL",
+            [api.engine.clock.now, run.jobID])
     }
 
     private func reportRunAfterEnd(_ run: Run<Job>) {
         let late = timetable(of: run.job).following(
             run.runAt, now: api.engine.clock.latest, RunRules(runsAfterEnd: true))
         if let late { api.report(.runsAfterEndDate, RunWarnings.afterEnd(job: run.jobID, at: late)) }
-    }
-
-    /// Observed: observed 7 (J6, J17).
-    private func rewriteFinishedJob(_ run: Run<Job>) throws {
-        try attempts.restoreJob(of: run)
-        try db.run(
-            "UPDATE jobs SET status = 'inactive', date_modified = COALESCE(date_modified, ?) WHERE id = ?",
-            [api.engine.clock.now, run.jobID])
     }
 
     func finished(_ run: Run<Job>) throws { try attempts.forget(run) }

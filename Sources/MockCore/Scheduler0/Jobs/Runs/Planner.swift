@@ -65,7 +65,10 @@ struct Planner {
 
     /// Whether an active job without a queued run stays as it is.
     private func staysIdle(_ job: StoredJob, _ old: Schedules.Entry, next: Instant?) -> Bool {
-        guard let next else { return api.hasObservedRules && api.markTriggered(.idleJobsStayIdle) }
+        guard let next else {
+            guard api.hasObservedRules, !timetable(of: job).isImpossible else { return false }
+            return api.isOnElseReport(.idleJobsStayIdle, "on the real server the job stays active without a next run")
+        }
         // A job that stopped during its last call, and has missed no run since, is still in the real server's queue.
         if !api.quirks.contains(.idleJobsStayIdle), !job.spec.isEmpty, let last = old.lastRun,
             old.lastOutcome == .success,
