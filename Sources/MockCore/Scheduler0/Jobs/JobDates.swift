@@ -33,10 +33,9 @@ struct JobDates {
 
     private func readZulu(_ date: WrittenDate, at pointer: String) -> WrittenDate {
         let local = api.hasObservedRules ? date.readAsLocal(in: zone) : readAsLocalByOldRule(date.instant)
-        // In an update, shifting a date that has already passed affects no run, and so is not reported.
-        let matters = isNew || date.instant > api.engine.clock.now || api.hasAsObserved(.zuluDatesAreLocal)
+        let isMoved = api.hasObservedRules || isNew || date.instant > api.engine.clock.now
         let message = "the real server reads \(date.instant) as local time: \(local.instant)"
-        if matters, local.instant != date.instant, api.isOnElseReport(.zuluDatesAreLocal, at: pointer, message) {
+        if isMoved, local.instant != date.instant, api.isOnElseReport(.zuluDatesAreLocal, at: pointer, message) {
             return local
         }
         // The real server moves a date only once, so a later PUT must not report it again.

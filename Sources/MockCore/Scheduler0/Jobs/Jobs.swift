@@ -204,7 +204,7 @@ enum Jobs {
     /// The real server replaces the status, so a job that a PUT brings back is active. Observed: observed 6 (R19).
     private static func remove(_ id: Int64, by deletedBy: String, status: String = "active", _ request: Request) throws
     {
-        if request.api.hasAsObserved(.deletedJobsReadable) {
+        if [.deletedJobsReadable, .deletedJobsComeBack].contains(where: request.api.hasAsObserved) {
             try request.db.run("UPDATE jobs SET status = ?, date_modified = ? WHERE id = ?", [status, request.now, id])
         }
         try request.db.run(

@@ -56,7 +56,8 @@ struct Planner {
     /// Whether a queued run stays although the changed job would next run at `next`.
     private func keeps(_ queued: Instant, of job: StoredJob, next: Instant?) throws -> Bool {
         guard let next else {
-            guard job.endDate != nil, try !isLocal(executor: job.executorID) else { return false }
+            guard job.endDate != nil, api.hasObservedRules else { return false }
+            if try isLocal(executor: job.executorID) { return api.markTriggered(.reportedJobsStayActive) }
             return api.isOnElseReport(.runsAfterEndDate, RunWarnings.afterEnd(job: job.id, at: queued))
         }
         var message: String { "on the real server the next run stays at \(queued); here it is at \(next)" }

@@ -25,7 +25,13 @@ struct Quota {
             renewal: isRenewed ? try reset.map { ($0, runs(try monthly(account: account))) } : nil)
     }
 
+    /// Reports why the real server would return another count.
     func reportCount(account: Int64) throws {
+        let retrying = try Schedules(engine: api.engine, db: db, source: JobRuns.number).retrying()
+        if try retrying.contains(where: { try StoredJob.find($0, account: account, in: db, evenDeleted: true) != nil })
+        {
+            api.report(.quotaCheckedAfterAttempt, "the real server counts an attempt only after its last retry")
+        }
         api.quirkState.fewerExecutions.reportCount(api, account: account, left: try remaining(account: account))
     }
 
