@@ -41,6 +41,8 @@ def test_each_step_prints_what_the_page_shows(tmp_path, page, commands):
             file.write_text(text if verb == "Save this as" else f"{file.read_text()}\n{text}")
             verb = None
     assert commands == 0
+    if page == "tutorial":
+        check(tmp_path, "pytest -q --scheduler0-mock-profile server", ["…", "3 passed…"])
 
 
 def test_the_tutorial_installs_packages_with_which_its_steps_are_tested():

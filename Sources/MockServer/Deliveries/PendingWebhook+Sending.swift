@@ -2,10 +2,10 @@ import CivilTime
 import MockCore
 
 extension PendingWebhook {
-    /// Sends the webhook and its retries. The result is that of the last call, with the duration of all.
+    /// Sends the webhook and its retries, and returns the response to the request that waits for them.
     ///
     /// - Parameter waits: Whether a pause takes real time while the clock runs. In a replay it does not.
-    func send(through actor: isolated WorldActor, waits: Bool) async -> WebhookResult {
+    func complete(through actor: isolated WorldActor, waits: Bool) async -> HTTPResponse {
         let world = actor.turn.world
         let generation = world.generation
         var result = WebhookResult(await actor.deliverNow(delivery))
@@ -19,6 +19,7 @@ extension PendingWebhook {
             result.took = earlier + result.took
             calls += 1
         }
-        return result
+        defer { actor.worldChanged() }
+        return world.finish(self, result, wall: actor.turn.wall)
     }
 }

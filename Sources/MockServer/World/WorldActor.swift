@@ -114,7 +114,7 @@ actor WorldActor {
         switch result {
         case .response(let response): return response
         case .wait(let wait): return afterTimeout(wait)
-        case .webhook(let webhook): return await complete(webhook)
+        case .webhook(let webhook): return await webhook.complete(through: self, waits: followsClock)
         // No request gets here, because every advance goes through `moveClock`.
         case .advance: return world.endAdvance()
         }
@@ -226,12 +226,6 @@ actor WorldActor {
         let completed = CompletedDelivery(id: id, delivery: delivery, delivered: delivered, took: clock.uptime - start)
         for each in hooks.observers { each.didComplete(completed, in: turn.observed) }
         return completed
-    }
-
-    private func complete(_ webhook: PendingWebhook) async -> HTTPResponse {
-        let result = await webhook.send(through: self, waits: followsClock)
-        defer { worldChanged() }
-        return world.finish(webhook, result, wall: wall)
     }
 
     /// Starts what the world has launched, as far as the limits allow. Each outcome goes back as soon as it is in, so a

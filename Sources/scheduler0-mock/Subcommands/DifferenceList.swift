@@ -65,8 +65,8 @@ struct DifferenceList: ParsableCommand {
 
         `--profile server` models the 2026 server. [What was run](evidence/observed.md) says which parts of that server
         ran, how closely the profile matches its recordings, and what the mock does not imitate. The last column below
-        says how each quirk is known. Neither profile models the 2024 server. `scheduler0-mock calibrate` finds out which
-        quirks your cluster has.
+        says how each quirk is known. Neither profile models the 2024 server. `scheduler0-mock calibrate` finds out
+        which quirks your cluster has.
 
         ## Quirks that warn
 

@@ -123,8 +123,8 @@ enum Executors {
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
             if body.type.isEmpty, request.api.hasObservedRules {
-                request.api.differences.dropPredictedStatuses()
                 try request.api.refuse(.executorUpdateNeedsType, .executorTypeInvalid, at: "/type")
+                // The real server does not get further, so its 200 must not be predicted as well.
                 if request.api.expects(.executorUpdateNeedsType), !request.has(.unknownExecutorIsZero) {
                     throw Problem.executorUnknown(id)
                 }

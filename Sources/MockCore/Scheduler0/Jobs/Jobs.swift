@@ -201,7 +201,8 @@ enum Jobs {
         return .noContent
     }
 
-    /// The real server replaces the status, so a job that a PUT brings back is active. Observed: observed 6 (R19).
+    /// The real server replaces the status. Observed: observed 6 (R19).
+    /// Inferred: a job that a PUT brings back is therefore active, even if it was paused.
     private static func remove(_ id: Int64, by deletedBy: String, status: String = "active", _ request: Request) throws
     {
         if [.deletedJobsReadable, .deletedJobsComeBack].contains(where: request.api.hasAsObserved) {

@@ -2,7 +2,8 @@ import CivilTime
 import Scheduler0API
 
 /// The latest attempt of each run in progress. On the real server an attempt is up to retryMax + 1 calls, all made from
-/// one copy of the job and its executor. The engine counts every call as an attempt. Observed: observed 7 (J5, J6, J13).
+/// one copy of the job and its executor. The engine counts every call as an attempt.
+/// Observed: observed 7 (J5, J6, J13).
 ///
 /// An instance serves one batch of runs, and keeps the rows of that batch.
 final class Attempts {

@@ -27,7 +27,9 @@ struct Quota {
 
     /// Reports why the real server would return another count.
     func reportCount(account: Int64) throws {
-        let retrying = try Schedules(engine: api.engine, db: db, source: JobRuns.number).retrying()
+        // Without `retries-of-retries`, the real server's retries are at other times, which has been reported.
+        let schedules = Schedules(engine: api.engine, db: db, source: JobRuns.number)
+        let retrying = api.quirks.contains(.retriesOfRetries) ? try schedules.retrying() : []
         if try retrying.contains(where: { try StoredJob.find($0, account: account, in: db, evenDeleted: true) != nil })
         {
             api.report(.quotaCheckedAfterAttempt, "the real server counts an attempt only after its last retry")

@@ -1,8 +1,8 @@
 import CivilTime
 import Scheduler0API
 
-/// Where a failed call stands among the real server's retries. An attempt calls a webhook retryMax + 1 times, 5 s apart,
-/// and a recurring job has retryMax + 1 attempts, without a pause. Read in source: server-behaviour 6.4.
+/// Where a failed call stands among the real server's retries. An attempt calls a webhook retryMax + 1 times, 5 s
+/// apart, and a recurring job has retryMax + 1 attempts, without a pause. Read in source: server-behaviour 6.4.
 struct Retries {
     /// Read in source: server-behaviour 6.4 (`JobExecutionRetryDelay`).
     static let pause = Span.seconds(5)

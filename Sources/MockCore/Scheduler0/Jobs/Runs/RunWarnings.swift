@@ -1,8 +1,8 @@
 import CivilTime
 import Scheduler0API
 
-/// Reports the changes that the real server loses or ignores because a run is in progress, and those that make it crash.
-/// Observed: observed 7 (J1, J5, J6, J9).
+/// Reports the changes that the real server loses or ignores because a run is in progress, and those that make it
+/// crash. Observed: observed 7 (J1, J5, J6, J9).
 struct RunWarnings {
     let api: Scheduler0
     let db: Database
