@@ -23,9 +23,7 @@ struct ExecutionLog {
     }
 
     /// Logs an attempt in state 1 or 2. `last_execution` is its run's scheduled time, and `next` is the following run.
-    /// `start` is the job's startDate, which the real server shows instead.
-    func attempted(_ run: Run<JobRuns.Job>, _ outcome: Outcome, next: Instant?, start: String?, at date: Instant) throws
-    {
+    func attempted(_ run: Run<JobRuns.Job>, _ outcome: Outcome, next: Instant?, at date: Instant) throws {
         try db.run(
             """
             INSERT INTO executions (account_id, job_id, project_id, state, version, queue_version, last_execution,
@@ -33,7 +31,7 @@ struct ExecutionLog {
             """,
             [
                 run.job.accountID, run.jobID, run.job.projectID, outcome.rawValue, run.version, run.runAt, next,
-                run.lastRun, date, start,
+                run.lastRun, date, run.job.shownStart,
             ])
     }
 }

@@ -13,10 +13,8 @@ extension JobRuns {
         }
         // The log shows no next run for a paused job, even if the real server would leave the job in the queue.
         let isPaused = run.isManual && !run.job.isActive
-        let job = rules.logsStartDate ? try job(of: run) : nil
         try ExecutionLog(db: db).attempted(
             run, outcome, next: isPaused ? nil : next,
-            start: job.map { $0.writtenStart?.text ?? $0.dateCreated.rfc3339() },
             at: rules.logsStartDate ? api.engine.clock.now : run.attemptAt)
         if rules.chargesAfterAttempt, isFirstAttempt || api.quirks.contains(.attemptsArePaid) { try charge(run) }
     }

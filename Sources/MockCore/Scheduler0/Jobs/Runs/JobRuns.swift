@@ -21,6 +21,8 @@ final class JobRuns: JobSource {
         /// The type is nil if the job has no executor, or if its executor counts as deleted.
         var executorType: ExecutorType?
         let aggregates: Bool
+        /// The startDate that the job shows. It is read only if `RunRules.logsStartDate` is set.
+        var shownStart: String?
 
         /// The number of calls that the real server logs as one attempt.
         func callsPerAttempt(retryMax: Int64) -> Int64 { executorType == .webhookURL ? retryMax + 1 : 1 }
@@ -46,12 +48,13 @@ final class JobRuns: JobSource {
 
     private enum Column: Int, SelectedColumn {
         case accountID, projectID, spec, timezone, startDate, endDate, retryMax, isActive, executorID
-        case executorType, aggregates
+        case executorType, aggregates, startText, dateCreated
 
         var sql: String {
             switch self {
             case .accountID: "jobs.account_id"
             case .isActive: "jobs.status = 'active' AND jobs.date_deleted IS NULL"
+            case .dateCreated: "jobs.date_created"
             case .executorType: "executors.type"
             case .aggregates: "COALESCE(payload_aggregation, 0)"
             default: sqlName
@@ -73,16 +76,21 @@ final class JobRuns: JobSource {
         api.quirks.contains(.deletedExecutorsWork) ? Self.selectionWithDeleted : Self.selection
     }
 
-    private static func run(_ row: Row) -> Run<Job> {
+    private func run(_ row: Row) -> Run<Job> {
         let columns = row.job(Column.self)
-        let retryMax = limited(retryMax: columns[.retryMax])
-        let job = Job(
+        let retryMax = Self.limited(retryMax: columns[.retryMax])
+        var job = Job(
             accountID: columns[.accountID], projectID: columns[.projectID], spec: columns[.spec],
             timezone: columns[.timezone],
             start: columns[.startDate], end: columns[.endDate], retryMax: retryMax, isActive: columns[.isActive],
             executorID: columns[.executorID],
             executorType: (columns[.executorType] as String?).flatMap(ExecutorType.init(rawValue:)),
             aggregates: columns[.aggregates])
+        if rules.logsStartDate {
+            let text =
+                (columns[.startText] as String?) ?? job.start.map { WrittenDate($0, in: timetable(of: job).zone).text }
+            job.shownStart = text ?? (columns[.dateCreated] as Instant).rfc3339()
+        }
         return Run(row, job: job)
     }
 
@@ -95,6 +103,9 @@ final class JobRuns: JobSource {
         try attempts.load(run)
         guard let old = attempts.current(run)?.job else { return run }
         var run = run
+        if rules.keepsRequest, rules.logsStartDate {
+            run.job.shownStart = old.writtenStart?.text ?? old.dateCreated.rfc3339()
+        }
         if rules.keepsRequest { run.job.retryMax = Self.limited(retryMax: old.retryMax) }
         if rules.keepsRequest, let executor = old.executorID, executor != run.job.executorID {
             run.job.executorID = executor
@@ -109,11 +120,11 @@ final class JobRuns: JobSource {
     }
 
     func due(at instant: Instant, before sequence: Int64, limit: Int) throws -> [Run<Job>] {
-        let runs = try selection.due(at: instant, before: sequence, limit: limit, db, Self.run)
+        let runs = try selection.due(at: instant, before: sequence, limit: limit, db, run)
         return rules.storesAttempts ? try runs.map(resumed) : runs
     }
 
-    func find(_ job: Int64) throws -> Run<Job>? { try selection.find(job, db, Self.run).map(resumed) }
+    func find(_ job: Int64) throws -> Run<Job>? { try selection.find(job, db, run).map(resumed) }
 
     private func findExecutor(_ id: Int64, of run: Run<Job>) throws -> StoredExecutor? {
         try StoredExecutor.find(
@@ -128,7 +139,7 @@ final class JobRuns: JobSource {
     }
 
     func planned(until limit: Instant) throws -> [Run<Job>] {
-        try selection.planned(until: limit, db, Self.run)
+        try selection.planned(until: limit, db, run)
     }
 
     // MARK: Deciding
