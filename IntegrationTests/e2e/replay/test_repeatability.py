@@ -107,6 +107,7 @@ def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
         fill(world, 17)
 
     def save():
+        (tmp_path / "day.json").unlink(missing_ok=True)  # `save` does not replace a recording with a worse one.
         saved = cli("save", "day.json", "--url", world.url)
         replayed = cli("replay", "day.json")
         assert saved.returncode == 0
