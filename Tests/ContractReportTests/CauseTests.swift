@@ -101,8 +101,8 @@ struct CauseTests {
         var first = try report()
         for finding in [finding(422, "a"), finding(422, "b"), mismatch(3)] { first.add(finding) }
         #expect(first.counts.contractViolations == 2)
-        let baseline = try Baseline(parsing: Array(Baseline(of: first).text.utf8))
-        #expect(baseline == Baseline(of: first))
+        let baseline = try Baseline(parsing: Array(Baseline().rewritten(with: first).text.utf8))
+        #expect(baseline == Baseline().rewritten(with: first))
 
         var second = try report()
         second.baseline = baseline
@@ -115,9 +115,37 @@ struct CauseTests {
         var third = try report()
         third.baseline = baseline
         third.add(mismatch(5))
+        for name in ["a", "b"] {
+            var check = Check(name: name, scenario: "jobs", outcome: .passed)
+            check.progress = .complete
+            _ = third.add(check, [])
+        }
         third.noteWhatIsGone()
         #expect(third.notes.count == 1 && third.notes[0].hasPrefix("no longer occurs; remove it from the baseline: "))
         #expect(TerminalReport(third).text.hasSuffix("GREEN: nothing new; 1 accepted\n"))
+    }
+
+    /// The entry lists the checks a and b. The run has only a, which comes this far and finds another violation.
+    @Test(arguments: [
+        (Check.Progress.notRun, ["jobs: a", "jobs: b"]), (.stopped, ["jobs: a", "jobs: b"]), (.complete, ["jobs: b"]),
+    ])
+    func aRewriteDropsOnlyWhatWasLookedFor(progress: Check.Progress, kept: [String]) throws {
+        let entries: [JSON] = [
+            ["what": "my words", "cause": "a", "where": ["jobs: a", "jobs: b"], "ticket": "OPS-12"],
+            ["what": "an operation", "cause": "b", "where": ["listJobs"]],
+            ["what": "everywhere", "cause": "c", "where": [], "x-tags": [1]],
+        ]
+        let old = try Baseline(parsing: JSON.object(["owner": "ops", "accepted": .array(entries)]).serialized())
+        var report = try report()
+        var check = Check(name: "a", scenario: "jobs", outcome: .passed)
+        check.progress = progress
+        _ = report.add(check, [Finding(exchange: exchange(), expectation: .init(expected: "new", found: "old"))])
+        let file = try JSON.parse(old.rewritten(with: report).text)
+        let first: JSON = [
+            "what": "my words", "cause": "a", "where": .array(kept.map(JSON.string)), "ticket": "OPS-12",
+        ]
+        #expect(file["owner"] == "ops" && file["accepted"]?.arrayValue?.prefix(3) == [first, entries[1], entries[2]])
+        #expect(file["accepted"]?[3]?["cause"] == "jobs: new")
     }
 
     @Test func aSecondEntryDoesNotNarrowOneThatAcceptsItsCauseEverywhere() throws {
@@ -126,8 +154,14 @@ struct CauseTests {
         }
         let everywhere: JSON = ["cause": "x"]
         let onePlace: JSON = ["cause": "x", "where": ["getJob"]]
-        #expect(try baseline(everywhere, onePlace) == baseline(everywhere))
-        #expect(try baseline(onePlace, everywhere) == baseline(everywhere))
+        for baseline in try [baseline(everywhere, onePlace), baseline(onePlace, everywhere)] {
+            var report = try report()
+            report.baseline = baseline
+            var finding = Finding(.response, cause: "x", message: "x", severity: .violation)
+            finding.operationID = "listJobs"
+            report.add(finding)
+            #expect(!report.hasFailed && report.counts.accepted == 1)
+        }
     }
 
     @Test(arguments: [

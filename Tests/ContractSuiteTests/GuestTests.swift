@@ -1,6 +1,7 @@
 import ContractReport
 import ContractSuite
 import MockCore
+import MockServer
 import Scheduler0API
 import Scheduler0Client
 import TestTraits
@@ -10,15 +11,14 @@ import Testing
 @Suite(.alone)
 struct GuestTests {
     private func report(_ scopes: [Scope], _ options: SuiteOptions = .init()) async throws -> Report {
-        let server = try await TestServer.start()
+        let server = try await TestServer.start { $0.admin = .nobody }
         var target = server.target
         let client = try Scheduler0(
             baseURL: target.baseURL, authentication: .operator(username: "username", password: "password"),
             account: 123)
         let made = try await client.createCredential(CredentialCreate(createdBy: "me", scopes: scopes))
         target.operatorLogin = nil
-        var options = options
-        options.mayHarm = false
+
         target.key = (made.apiKey, made.secret ?? "")
         let report = try await Suite(target, options).run()
         try await server.stop()

@@ -6,6 +6,7 @@ import MockServer
 import OpenAPIContract
 import Scheduler0Client
 import SeededTesting
+import Sockets
 import TestTraits
 import Testing
 import WireJSON
@@ -24,13 +25,15 @@ struct HealthyServerTests {
         let file = onFile ? folder.appendingPathComponent("world.db").path : nil
         let server = try await TestServer.start(apiLevel: level, database: file)
         var options = SuiteOptions()
-        options.except = ["runs", "webhooks"]
+        let (inbox, listener) = try await WebhookInbox.listening()
+        options.inbox = inbox
         let report = try await Suite(server.target, options).run()
+        try await listener.close(within: .zero)
         try await server.stop()
         for finding in report.findings { Issue.record("\(Self.words(finding))") }
         #expect(!report.hasFailed)
         #expect(report.counts.skipped == 0)
-        #expect(report.coverage.provocablePercentage >= 95)
+        #expect(report.coverage.provocablePercentage == 100 && report.coverage.seenOperationCount == 79)
         for pair in report.coverage.unseenPairs { #expect(report.coverage.reasons[pair] != nil, "\(pair)") }
         try Self.expectEveryReleasedTitleToHaveASuccessor(in: report)
     }
@@ -48,9 +51,12 @@ struct HealthyServerTests {
 
     /// Accounts cannot be deleted, so a second run must need no new ones.
     @Test func accountsOfEarlierRunsAreUsedAgain() async throws {
-        let server = try await TestServer.start { $0.world.seed = .empty }
+        let server = try await TestServer.start {
+            $0.world.seed = .empty
+            $0.admin = .nobody
+        }
         var options = SuiteOptions()
-        options.mayHarm = false
+
         // The scenarios that ask for an account of the suite's own.
         options.only = [
             "accounts", "features", "ai-settings", "prompt", "schedule", "isolation", "quotas", "executions",
@@ -84,10 +90,12 @@ struct HealthyServerTests {
 
     /// Baselines name checks by their titles.
     private static func expectEveryReleasedTitleToHaveASuccessor(in report: Report) throws {
-        let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
-            "../../../Fixtures/releases/48bf352/contract-checks.txt")
-        let released = Set(
-            try String(contentsOf: file.standardized, encoding: .utf8).split(separator: "\n").map(String.init))
+        let titles = try ["48bf352", "284c0ab"].flatMap { release in
+            let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
+                "../../../Fixtures/releases/\(release)/contract-checks.txt")
+            return try String(contentsOf: file.standardized, encoding: .utf8).split(separator: "\n").map(String.init)
+        }
+        let released = Set(titles)
         let current = Set(report.checks.map(\.fullName))
         let former = Set(report.checks.flatMap(FormerTitles.names))
         let lost = released.subtracting(current).subtracting(former)

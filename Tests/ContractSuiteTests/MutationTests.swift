@@ -1,5 +1,6 @@
 import ContractReport
 import ContractSuite
+import Foundation
 import MockCore
 import MockServer
 import OpenAPIContract
@@ -12,7 +13,11 @@ import Testing
 @Suite(.alone)
 struct MutationTests {
     @Test func everyMutationGetsItsVerdictUnderBothProfiles() async throws {
-        let all = Sample.rows(Mutations.all, oneIn: 20).flatMap { mutation in
+        // MUTATION chooses the rows whose name or scenario matches a regular expression.
+        let pattern = try ProcessInfo.processInfo.environment["MUTATION"].map { try Regex($0) }
+        let chosen = pattern.map { pattern in Mutations.all.filter { "\($0.scenario): \($0)".contains(pattern) } }
+        try #require(chosen?.isEmpty != true, "MUTATION matches no row")
+        let all = (chosen ?? Sample.rows(Mutations.all, oneIn: 20)).flatMap { mutation in
             SuiteOptions.Profile.allCases.map { (mutation, $0) }
         }
         let waiting = all.filter { ["runs", "webhooks"].contains($0.0.scenario) }
@@ -39,50 +44,53 @@ struct MutationTests {
             #expect(Quirk.allCases.map(\.name).contains(name))
             return
         }
-        // A server that is so broken that nothing can be checked has no report.
-        let report = try await report(of: mutation, profile)
-        let context: Comment =
-            "\(mutation) (\(profile)): \(report.map { TerminalReport($0, .screen).text } ?? "no report")"
-        switch mutation.verdict {
-        case .fails(let title?):
-            #expect(report?.checks.contains { $0.name == title && $0.outcome == .failed } == true, context)
-        case .fails(nil), .isQuirk: #expect(report?.hasFailed != false, context)
-        case .passes:
-            #expect(report?.hasFailed == false, context)
-            #expect(
-                report?.checks.count { $0.outcome == .passed } ?? 0 > 5 && report?.counts.warnings ?? 0 <= 1, context)
+        let spoiler = SpoilingTransport(mutation, document: try APIDocument.builtIn.get().contract)
+        let report: Report
+        do { report = try await self.report(of: mutation, profile, spoiler) } catch {
+            Issue.record("\(mutation) (\(profile)) has no report: \(error)")
+            return
         }
+        let context: Comment = "\(mutation) (\(profile)): \(TerminalReport(report, .screen).text)"
+        let hasChangedSomething = spoiler.spoiltCount > 0
+        #expect(hasChangedSomething, context)
+        let violations = report.findings.filter { $0.severity == .violation && !$0.isTimeout }
+        let isRight =
+            switch mutation.verdict {
+            case .fails(let title?): violations.contains { $0.checkNames.contains("\(mutation.scenario): \(title)") }
+            // The finding must be about the changed operation, or come from a check that has met the change.
+            case .fails(nil), .isQuirk:
+                violations.contains {
+                    !mutation.operations.isDisjoint(with: $0.operationIDs)
+                        || $0.checkNames.contains(where: spoiler.affectedChecks.contains)
+                }
+            case .passes: !report.hasFailed && report.counts.passed > 5 && report.counts.warnings <= 1
+            }
+        #expect(isRight, context)
     }
 
-    private static func report(of mutation: Mutation, _ profile: SuiteOptions.Profile) async throws -> Report? {
+    private static func report(of mutation: Mutation, _ profile: SuiteOptions.Profile, _ spoiler: SpoilingTransport)
+        async throws -> Report
+    {
         let server = try await TestServer.start { $0.world.profile = profile == .server ? .server : .documented }
-        let listener = try await Listener.bind(.tcp(host: "127.0.0.1", port: 0), connectionLimit: 100)
-        let inbox = WebhookInbox(baseURL: "http://127.0.0.1:\(listener.port)")
-        try await listener.serve { HTTPResponse(status: mutation.deliver($0, to: inbox), body: .empty) }
+        let (inbox, listener) = try await WebhookInbox.listening(behind: spoiler)
         var target = server.target
-        target.transport = SpoilingTransport(mutation, document: try APIDocument.builtIn.get().contract)
+        target.transport = spoiler
         var options = SuiteOptions()
         options.only = [mutation.scenario]
         options.profile = profile
         options.inbox = inbox
-        options.mayHarm = true
         options.failsFast = mutation.verdict == .fails()
-        if mutation.verdict != .passes { options.timeout = .seconds(options.failsFast ? 2 : 8) }
+        options.minimumTaskWait = .zero
+        if mutation.verdict != .passes { options.timeout = .seconds(8) }
         let suite = try Suite(target, options)
-        let report = try? await suite.run()
+        let result = await Task { try await suite.run { spoiler.didFinish($0) } }.result
         try await server.stop()
         try await listener.close(within: .zero)
-        return report
+        return try result.get()
     }
 }
 
-extension Mutation {
-    fileprivate func deliver(_ webhook: MockCore.HTTPRequest, to inbox: WebhookInbox) -> Int {
-        let arriving = if case .webhook(let change) = kind { change(webhook) } else { [webhook] }
-        let statuses = arriving.map {
-            inbox.receive(method: $0.method, path: $0.path, headers: $0.headers, body: $0.body)
-        }
-        if case .webhookStatus(let old, let new) = kind, statuses == [old] { return new }
-        return statuses.first ?? 502
-    }
+extension Finding {
+    /// A busy machine can cause these without any mutation.
+    fileprivate var isTimeout: Bool { cause.id.hasPrefix("no answer") || cause.id == "an async task does not end" }
 }

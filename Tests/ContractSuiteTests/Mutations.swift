@@ -5,7 +5,7 @@ import WireJSON
 enum Mutations {
     static let all: [Mutation] =
         envelope + fields + statuses + lists + writes + rights + secrets + meanings + SubtleMutations.all
-        + WriteMutations.all + RunMutations.all + Variations.all
+        + WriteMutations.all + InputMutations.all + IsolationMutations.all + RunMutations.all + Variations.all
 
     // MARK: - Around the response
 
@@ -206,12 +206,14 @@ enum Mutations {
             "a deleted job stays", sees: "jobs", of: ["deleteJob"],
             .swallow { request in
                 request.body.count > 2 ? lie(204, "") : nil
-            }),
+            }
+        ).that(.fails("a deleted job is not listed or counted")),
         Mutation(
             "a deleted credential stays", sees: "credentials", of: ["deleteCredential"],
             .swallow { request in
                 request.body.count > 2 ? lie(204, "") : nil
-            }),
+            }
+        ).that(.fails("a deleted credential cannot be read")),
         Mutation(
             "archiving does nothing", sees: "credentials", of: ["archiveCredential"],
             .swallow { request in
@@ -258,7 +260,7 @@ enum Mutations {
         Mutation(
             "a date shifted by an hour", sees: "jobs", of: ["getJob"],
             .json(200) {
-                $0.edit("/data/startDate") { .string(($0.stringValue ?? "").replacing("T09:", with: "T08:")) }
+                $0.edit("/data/startDate") { .string(($0.stringValue ?? "").replacing(/T(09|10):/, with: "T08:")) }
             }),
         Mutation(
             "a bad batch is made in part", sees: "batches", of: ["createJobs"],
@@ -306,7 +308,8 @@ enum Mutations {
                 if response.status == 404 {
                     response = lie(403, #"{"data":"credential missing required scope: admin","success":false}"#)
                 }
-            }),
+            }
+        ).that(.isQuirk("account-header-everywhere")),
         Mutation("another account's project can be read", sees: "isolation", of: ["getProject"], .remember(404)),
         Mutation(
             "another account's rows are listed", sees: "isolation", of: ["listProjects"],

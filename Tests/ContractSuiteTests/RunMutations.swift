@@ -1,13 +1,14 @@
 import CivilTime
 import HTTPSyntax
 import MockCore
+import MockServer
 import Scheduler0Client
 import Synchronization
 import WireJSON
 
 /// A mutation for each rule of the scenarios `runs` and `webhooks`.
 enum RunMutations {
-    static let all: [Mutation] = runs + webhooks
+    static let all: [Mutation] = runs + specs + changes + webhooks + laterRuns
 
     private static let runs: [Mutation] = [
         job("no job runs", "jobs that are due run") { $0["status"] = "inactive" },
@@ -49,6 +50,71 @@ enum RunMutations {
         ).that(.fails("a deleted job does not run")),
     ]
 
+    private static let specs: [Mutation] =
+        ["minute", "hour", "day of the month", "month", "weekday"].enumerated().map { index, name in
+            spec("a spec's \(name) is ignored", "a spec's \(name) counts") { if $0.count == 6 { $0[index + 1] = "*" } }
+        } + [
+            spec("a step is ignored", "a spec's step counts") { $0[0] = $0[0].prefix { $0 != "/" } },
+            spec("a named month never comes", "a spec can name the day, the month and the weekday") {
+                if $0.count == 6, let month = Int($0[4].prefix { $0 != "," }) { $0[4] = "\((month + 5) % 12 + 1)" }
+            },
+            spec("an interval is a second short", "an interval is not shorter than it says") {
+                if $0[1] == "3s" { $0[1] = "2s" }
+            },
+            spec("only an interval's seconds are read", "an interval's minutes and hours count") {
+                if $0[1] == "1m1s" { $0[1] = "1s" }
+            },
+        ]
+
+    private static let changes: [Mutation] = [
+        Mutation(
+            "a deleted project's job runs", sees: "runs", of: ["deleteProject"],
+            .swallow { _ in TransportResponse(status: 204, headers: [], body: []) }
+        )
+        .that(.fails("the job of a deleted project does not run")),
+        Mutation(
+            "a resumed job stays paused", sees: "runs", of: ["updateJob"],
+            .sent { if $0["status"] == "active" { $0["status"] = nil } }
+        )
+        .that(.fails("a job runs after it was made active again")),
+        Mutation("an earlier end is lost", sees: "runs", of: ["updateJob"], .sent { $0["endDate"] = nil })
+            .that(.fails("no job runs after an endDate that an update has set")),
+        Mutation("a later end is lost", sees: "runs", of: ["updateJob"], .sent { $0["endDate"] = nil })
+            .that(.fails("a job runs until an endDate that an update has postponed")),
+        webhook("the old data is sent", "a webhook has its job's data", of: ["updateJob"], .sent { $0["data"] = nil }),
+        webhook("the old executor is called", address, of: ["updateJob"], .sent { $0["executorId"] = nil }),
+        webhook(
+            "the old retryMax applies", "an updated retryMax applies", of: ["updateJob"], .sent { $0["retryMax"] = nil }
+        ),
+        webhook(
+            "the old method is used", "a webhook has its executor's method", of: ["updateExecutor"],
+            .sent { $0["webhookMethod"] = nil }),
+    ]
+
+    private static let laterRuns: [Mutation] = [
+        field(
+            "every run is a first run", "a later run names the one before and its outcome, success",
+            "/lastExecutionDateTime", "0001-01-01T00:00:00Z"),
+        changed("a run names itself", "a later run names the one before and its outcome, success") { request in
+            guard var body = try? JSON.parse(request.body), body["lastExecutionStatus"] == "success" else { return }
+            body.set("/lastExecutionDateTime", .string(WallClock().now.rfc3339()))
+            request.body = body.serialized()
+        },
+        changed("a failed run is called a success", "a later run names the one before and its outcome, failed") {
+            $0.body.replace(Array("\"failed\"".utf8), with: Array("\"success\"".utf8))
+        },
+    ]
+
+    private static func spec(_ name: String, _ title: String, _ change: @escaping @Sendable (inout [Substring]) -> Void)
+        -> Mutation
+    {
+        job(name, title) { job in
+            guard var fields = job["spec"]?.stringValue?.split(separator: " "), fields.count > 1 else { return }
+            change(&fields)
+            job["spec"] = .string(fields.joined(separator: " "))
+        }
+    }
+
     private static let address = "each job's webhook has its ID, and goes to the current URL of its executor"
     private static let secret = "a webhook has its executor's current secret"
 
@@ -79,6 +145,15 @@ enum RunMutations {
         webhook(
             "one retry too many", "a failed webhook is not retried more often than retryMax", of: ["createJobs"],
             .sent { $0["retryMax"] = .int(($0["retryMax"]?.intValue ?? 0) + 1) }),
+        changed("a URL loses its query", "a webhook has the query of its executor's URL") { $0.target = $0.path },
+        changed("a DELETE is sent as a POST", "a webhook has its executor's method") {
+            if $0.method == "DELETE" { $0.method = "POST" }
+        },
+        changed("a webhook is cut off", "a webhook's body can be read") { $0.body = Array($0.body.prefix(2_000)) },
+        webhook("a 404 is a success", "a webhook that gets a 404 is logged as a failure", .webhookStatus(404, 200)),
+        webhook(
+            "an invocation calls nothing", "a test invocation calls the executor",
+            .webhook { $0.path.hasSuffix("invoked") ? [] : [$0] }),
         webhook("a 200 is retried", "an accepted webhook is not retried", .webhookStatus(200, 500)),
         webhook("a 204 is a failure", "a webhook that gets a 2xx is logged as a success", .webhookStatus(204, 500)),
         webhook(

@@ -1,3 +1,5 @@
+import ContractReport
+import MockCore
 import OpenAPIContract
 import Scheduler0Client
 import Synchronization
@@ -10,6 +12,8 @@ final class SpoilingTransport: Transport {
     private let mutation: Mutation
     private let memory = Mutex<[String: TransportResponse]>([:])
     private let count = Mutex(0)
+    /// The number of changes at the end of each check. It is empty until the suite has been set up.
+    private let history = Mutex<[(check: String, count: Int)]>([])
 
     init(_ mutation: Mutation, document: OpenAPIDocument) {
         self.mutation = mutation
@@ -19,7 +23,28 @@ final class SpoilingTransport: Transport {
     /// How many answers were spoilt.
     var spoiltCount: Int { count.withLock { $0 } }
 
+    /// The full names of the checks during which something was changed.
+    var affectedChecks: [String] {
+        history.withLock { history in zip(history, history.dropFirst()).filter { $0.count < $1.count }.map(\.1.check) }
+    }
+
+    func didFinish(_ check: Check) { history.withLock { $0.append((check.fullName, spoiltCount)) } }
+
+    /// Passes a webhook on, and returns the status that the server gets.
+    func deliver(_ webhook: HTTPRequest, to receive: (HTTPRequest) -> Int) -> Int {
+        let arriving = if case .webhook(let change) = mutation.kind { change(webhook) } else { [webhook] }
+        if "\(arriving)" != "\([webhook])" { count.withLock { $0 += 1 } }
+        let statuses = arriving.map(receive)
+        guard case .webhookStatus(let old, let new) = mutation.kind, statuses == [old] else {
+            return statuses.first ?? 502
+        }
+        count.withLock { $0 += 1 }
+        return new
+    }
+
     func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
+        // A suite that cannot start has caught nothing.
+        if history.withLock({ $0.isEmpty }) { return try await inner.exchange(request, timeout: timeout) }
         let call = call(request)
         if case .relay(let relay) = mutation.kind, mutation.concerns(call.operationID) {
             count.withLock { $0 += 1 }

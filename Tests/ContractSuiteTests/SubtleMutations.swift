@@ -10,11 +10,14 @@ enum SubtleMutations {
 
     static let traces: [Mutation] = [
         Mutation(
-            "who changed a project is lost", sees: "projects", of: ["getProject"], .set("/data/modifiedBy", .null)),
+            "who changed a project is lost", sees: "projects", of: ["getProject"], .set("/data/modifiedBy", .null)
+        ).that(.isQuirk("projects-lose-authors")),
         Mutation(
             "when a project was changed is lost", sees: "projects", of: ["getProject"],
-            .set("/data/dateModified", .null)),
-        Mutation("who made a project is lost", sees: "projects", of: ["getProject"], .set("/data/createdBy", "")),
+            .set("/data/dateModified", .null)
+        ).that(.isQuirk("projects-lose-authors")),
+        Mutation("who made a project is lost", sees: "projects", of: ["getProject"], .set("/data/createdBy", "")).that(
+            .isQuirk("projects-lose-authors")),
         Mutation("who changed a job is lost", sees: "jobs", of: ["getJob"], .set("/data/modifiedBy", .null)),
         Mutation("when a job was changed is lost", sees: "jobs", of: ["getJob"], .set("/data/dateModified", .null)),
         Mutation(

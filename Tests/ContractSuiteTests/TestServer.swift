@@ -4,6 +4,7 @@ import Logging
 import MockCore
 import MockServer
 import Scheduler0Client
+import Sockets
 import WireJSON
 
 /// A healthy server on a free port, for one test.
@@ -37,5 +38,20 @@ extension Suite {
         self.init(
             target: target, options: options, document: document.contract, source: try JSON.parse(document.bytes),
             wall: { WallClock().now })
+    }
+}
+
+extension WebhookInbox {
+    /// An inbox behind a listener on a free port. The webhooks pass through `spoiler`.
+    static func listening(behind spoiler: SpoilingTransport? = nil) async throws -> (WebhookInbox, Listener) {
+        let listener = try await Listener.bind(.tcp(host: "127.0.0.1", port: 0), connectionLimit: 100)
+        let inbox = WebhookInbox(baseURL: "http://127.0.0.1:\(listener.port)")
+        @Sendable func receive(_ webhook: HTTPRequest) -> Int {
+            inbox.receive(method: webhook.method, target: webhook.target, headers: webhook.headers, body: webhook.body)
+        }
+        try await listener.serve {
+            HTTPResponse(status: spoiler?.deliver($0, to: receive) ?? receive($0), body: .empty)
+        }
+        return (inbox, listener)
     }
 }

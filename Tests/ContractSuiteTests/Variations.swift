@@ -18,6 +18,17 @@ enum Variations {
                 response.body = json.serialized()
             }),
         Mutation("reported runs reach the log late", sees: "local-executors", of: ["listExecutions"], lag(1)),
+        Mutation(
+            "an update keeps the job's project", sees: "jobs", of: ["updateJob"],
+            .relay { request, send in
+                guard var body = try? JSON.parse(request.body), let project = body["projectId"], project != 999_999_999
+                else { return try await send(request) }
+                let stored = try await send(TransportRequest(method: "GET", url: request.url, headers: request.headers))
+                body.set("/projectId", try JSON.parse(stored.body)["data"]?["projectId"])
+                return try await send(
+                    TransportRequest(method: "PUT", url: request.url, headers: request.headers, body: body.serialized())
+                )
+            }),
         Mutation("the totals lag", sees: "local-executors", of: ["getExecutionTotals"], .late),
     ]
 

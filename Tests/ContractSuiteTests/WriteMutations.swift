@@ -12,14 +12,14 @@ enum WriteMutations {
         + [
             "name", "description", "tags", "cloudProvider", "region", "cloudResourceUrl", "webhookUrl", "webhookMethod",
             "command", "workingDir", "payloadAggregation",
-        ].map { lost($0, "updateExecutor", "executors") }
+        ].map { lost($0, "updateExecutor", "executors").that(.fails("updateExecutor stores \($0)")) }
         + ["bedrock_region", "openrouter_api_key"].map { lost($0, "updateAISettings", "ai-settings") }
         + [
             lost("archived", "updateCredential", "credentials"),
             lost("spec", "updateJob", "jobs").that(.isQuirk("spec-immutable")),
         ]
 
-    private static func lost(_ field: String, _ operation: String, _ scenario: String) -> Mutation {
+    static func lost(_ field: String, _ operation: String, _ scenario: String) -> Mutation {
         Mutation("\(operation) loses \(field)", sees: scenario, of: [operation], .sent { $0[field] = nil })
     }
 
@@ -35,7 +35,8 @@ enum WriteMutations {
             "an update changes the previous executor too", sees: "consistency", of: ["updateExecutor"],
             .also(200) { neighbour(of: $0, -1) }),
         Mutation(
-            "a deletion takes the next job too", sees: "jobs", of: ["deleteJob"], .also(204) { neighbour(of: $0, 1) }),
+            "a deletion takes the next job too", sees: "jobs", of: ["deleteJob"], .also(204) { neighbour(of: $0, 1) }
+        ).that(.fails("deleting one job leaves the others")),
         Mutation(
             "a pull has the jobs of the next executor too", sees: "local-executors", of: ["pullLocalExecutorJobs"],
             .relay { request, send in
@@ -82,7 +83,7 @@ enum WriteMutations {
             }),
     ]
 
-    private static func url(_ old: String, _ new: String) -> Mutation.Kind {
+    static func url(_ old: String, _ new: String) -> Mutation.Kind {
         .request { request in
             guard request.url.contains(old) else { return false }
             request.url.replace(old, with: new)

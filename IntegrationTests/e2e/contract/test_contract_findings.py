@@ -73,9 +73,14 @@ def test_a_negative_limit_needs_may_harm():
             assert sum("limit=-" in request.target for request in front.requests) == count
 
 
-def test_exec_does_not_blame_the_suite_for_its_invalid_requests(cli, program):
-    result = cli("exec", "--strict-requests", "--", program, "contract", "--only", "routing,path-ids")
-    assert result.returncode == 0 and " 0 contract violations" in result.stderr, result.stderr
+def test_exec_warns_of_an_applications_requests_and_not_of_the_suites(cli, program):
+    suite = f"{program} contract --except quotas,backups --webhook-listen 127.0.0.1:0"
+    application = 'curl -s "$SCHEDULER0_BASE_URL/api/v1/executions" -H "X-API-Key: api-key" '
+    application += '-H "X-Secret-Key: api-secret" -H "X-Account-ID: 123"'
+    result = cli("exec", "--strict-requests", "--", "sh", "-c", f"{suite} && {application}", timeout=300)
+    assert result.returncode == 0 and " 0 contract violations" in result.stderr, result.stdout + result.stderr
+    lines = [line for line in result.stderr.splitlines() if "contract: scenario" not in line]
+    assert len(lines) == 5 and "fifty-executions-a-page (1)" in lines[3], result.stderr
 
 
 def test_a_missing_allow_header_is_one_whole_sentence():
@@ -92,24 +97,22 @@ def test_calibrate_quotes_a_failure_that_comes_with_status_200():
     assert "the disk is full" in output and "unexpected body" not in output
 
 
-@pytest.mark.parametrize("profile", ["documented", "server"])
 @pytest.mark.parametrize("blocks", [False, True])
-def test_a_task_that_does_not_end_is_waited_for_once(profile, blocks):
-    with mock(profile=profile) as url:
+def test_a_task_may_take_longer_than_the_timeout(blocks):
+    ends = []
+    with mock() as url:
 
         def respond(request):
             response = request.send(url)
             if not request.path.startswith("/async-tasks/"):
                 return response
-            if blocks:
-                time.sleep(3)
-                raise ConnectionError
-            return envelope(200, {**response.data, "state": 1, "output": ""})
+            ends.append(time.monotonic() + 5)
+            time.sleep(max(ends[0] - time.monotonic(), 0) * blocks)
+            is_running = time.monotonic() < ends[0]
+            return envelope(200, {**response.data, "state": 1, "output": ""}) if is_running else response
 
         with gateway(respond) as front:
-            found = findings(front.url, "jobs,batches,runs", "--timeout", 2, "--profile", profile)
-    assert [each["cause"] for each in found if each["severity"] == "breach"] == ["an async task does not end"]
-    assert len({request.path for request in front.requests if request.path.startswith("/async-tasks/")}) == 1
+            assert findings(front.url, "projects", "--timeout", 4) == [] and ends
 
 
 def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
@@ -127,11 +130,19 @@ def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
     assert '"tag">known deviation<' in (tmp_path / "html").read_text()
 
 
-def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path):
-    baseline = ["--baseline", ROOT / "Fixtures/releases/48bf352/contract-baseline.json"]
-    with mock(profile="server", backup_dir=tmp_path) as url:
+@pytest.mark.parametrize("release, was_split", [("48bf352", True), ("284c0ab", False)])
+def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path, release, was_split):
+    baseline = ["--baseline", ROOT / f"Fixtures/releases/{release}/contract-baseline.json"]
+    # The profile of those releases did not have these deviations.
+    later = [
+        "projects-lose-authors", "zero-is-a-value", "deleting-twice-succeeds", "negative-retries-accepted",
+        "unknown-accounts-unchecked", "unknown-features-removed", "trailing-text-ignored", "any-path-is-restored",
+        "empty-executor-list-is-short",
+    ]
+    with mock(profile="server", no_quirk=later, backup_dir=tmp_path) as url:
         result = run("contract", "--base-url", url, *OPERATOR, "--except", "runs,quotas", *baseline)
-        assert result.returncode == 0 and "write it again with --write-baseline" in result.stdout, result.stdout
+        assert result.returncode == 0, result.stdout
+        assert ("write it again with --write-baseline" in result.stdout) == was_split
 
         def respond(request):
             is_hit = request.method == "DELETE" and request.path.startswith("/jobs/")

@@ -5,6 +5,7 @@ import re
 from dataclasses import replace
 
 import pytest
+from support.checkout import ROOT
 from support.cluster_stand_in import LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
 
 USER = ["--api-key", "mine", "--api-secret", "secret", "--account-id", "2"]
@@ -107,6 +108,10 @@ def test_calibrate_cleans_up_with_a_key_that_cannot_read(cluster):
     assert users_data(cluster) == before
 
 
-def test_jobs_do_not_run_if_they_could_use_up_the_users_quota(cluster):
-    result = run("contract", "--base-url", cluster, *OPERATOR, "--account-id", 2, "--only", "runs", "--may-harm")
-    assert result.returncode == 0 and "the account has only 8" in result.stdout.splitlines()[-1]
+@pytest.mark.parametrize("scenario", ["runs", "webhooks"])
+def test_jobs_do_not_run_if_they_could_use_up_the_users_quota(cluster, scenario):
+    options = ["--only", scenario, "--run-jobs", "--webhook-listen", "127.0.0.1:0"]
+    result = run("contract", "--base-url", cluster, *OPERATOR, "--account-id", 2, *options)
+    assert result.returncode == 2 and "the account has only 8" in result.stderr
+    maximum = re.search(r"can use (\d+) executions", result.stderr)[1]
+    assert f"at most {maximum} " in (ROOT / "docs/real-clusters.md").read_text()

@@ -1,13 +1,17 @@
 """The scenarios `runs` and `webhooks` from the command line. Tests/ContractSuiteTests has their rules."""
 
 import json
+import re
 import socket
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import datetime, timedelta, timezone
 from itertools import chain
 
+import pytest
 from support.cluster_stand_in import OPERATOR, Request, gateway, mock, rows, run
 
+JSON = {"Content-Type": "application/json"}
 LISTEN = ["--webhook-listen", "127.0.0.1:0"]
 
 
@@ -21,7 +25,8 @@ def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_pat
             options = ["--only", scenario, "--profile", profile, *LISTEN]
             result = run("contract", "--base-url", front.url, *OPERATOR, *options)
             assert not any(rows(url, 2).values())
-        assert result.returncode == 0 and " 0 failed, 0 skipped" in result.stdout, result.stdout
+        deviations = int((scenario, profile) == ("runs", "server"))
+        assert result.returncode == 0 and f" 0 failed, {deviations} skipped" in result.stdout, result.stdout
         assert ("not checked: whether jobs run" in result.stdout) == (scenario == "webhooks")
         batches = [json.loads(r.body) for r in front.requests if (r.method, r.path) == ("POST", "/jobs")]
         for job in chain(*batches):
@@ -33,10 +38,53 @@ def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_pat
         list(pool.map(check, scenarios, ["documented", "server"] * 2, [90, -90, -90, 90]))
 
 
+def test_specs_hold_across_midnight_and_the_end_of_a_month():
+    """The clock is set when the scenario begins. 18:15 is midnight in the zone of one job."""
+
+    def check(profile, now):
+        with mock(profile=profile) as url:
+            times = [now]
+
+            def respond(request):
+                if times and b"jobs that run" in request.body:
+                    clock = json.dumps({"mode": "ticking", "now": times.pop()}).encode()
+                    assert Request("PUT", "/__admin/clock", JSON, clock).send(url).status == 200
+                return request.send(url)
+
+            morning = json.dumps({"mode": "ticking", "now": now[:11] + "12:00:00Z"}).encode()
+            assert Request("PUT", "/__admin/clock", JSON, morning).send(url).status == 200
+            with gateway(respond) as front:
+                result = run("contract", "--base-url", front.url, *OPERATOR, "--only", "runs", "--profile", profile)
+        assert result.returncode == 0 and "not checked" not in result.stdout and not times, result.stdout
+
+    dates = ["2044-12-31T23:59:55Z", "2044-12-31T23:59:56Z", "2044-02-29T18:14:56Z", "2044-02-29T23:59:20Z"]
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(check, ["documented", "server"] * 2, dates))
+
+
+@pytest.mark.parametrize(
+    "spoil, words",
+    [(lambda body: body[:40], r'not JSON: \w+ …/\w+ {"'), (lambda body: body + b" " * 9_000_000, "too large: .* 900")])
+def test_an_unreadable_webhook_is_one_finding_with_its_start(spoil, words):
+    """The gateway gives the executors the address of a relay, which spoils their webhooks."""
+    listeners = []
+    with mock() as url, gateway(lambda r: replace(r, body=spoil(r.body)).send(listeners[0])) as relay:
+
+        def respond(request):
+            for listener in re.findall(r"http://127.0.0.1:[1-9]\d+", request.body.decode().replace("\\/", "/")):
+                listeners.append(listener)
+                request.body = request.body.replace(listener[7:].encode(), relay.url[7:].encode())
+            return request.send(url)
+
+        with gateway(respond) as front:
+            result = run("contract", "--base-url", front.url, *OPERATOR, "--only", "webhooks", *LISTEN)
+    assert result.stdout.count("BREACH") == 1 and re.search(words, result.stdout), result.stdout
+
+
 def test_a_frozen_clock_is_a_reason_to_skip_and_is_not_moved():
     with mock(clock="frozen") as url:
         before = Request("GET", "/__admin/clock", {}).send(url).body
-        result = run("contract", "--base-url", url, *OPERATOR, "--only", "runs,webhooks")
+        result = run("contract", "--base-url", url, *OPERATOR, "--only", "health,runs,webhooks")
         assert Request("GET", "/__admin/clock", {}).send(url).body == before
     assert result.returncode == 0 and "needs --webhook-listen" in result.stdout
     assert result.stdout.endswith("not checked: whether jobs run (the server's clock stands still)\n")

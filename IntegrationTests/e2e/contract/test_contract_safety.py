@@ -23,7 +23,7 @@ def contract(respond, *options):
 
 def test_no_project_is_left_in_the_system_account(cluster):
     result, requests = contract(lambda r: r.send(cluster), *OPERATOR, "--account-id", "1", "--only", "projects,jobs")
-    assert result.returncode == 0, result.stdout + result.stderr
+    assert result.returncode == 2 and "would leave a project in the System account" in result.stderr
     assert [r.path for r in requests if (r.method, r.path) == ("POST", "/projects")] == []
 
 
@@ -117,6 +117,7 @@ def test_an_older_server_is_checked_as_far_as_it_goes(cluster, login):
     assert result.returncode == 1
     for once in ["probably an older version", "missing routes: ", "lists require limit and offset"]:
         assert sum(once in line and "already reported" not in line for line in result.stdout.splitlines()) == 1
+    assert re.search("^1. BREACH .*older version", result.stdout, re.MULTILINE)
     assert "/executors" in re.search("missing routes: .*", result.stdout)[0]
     assert "found 404" not in result.stdout and "header names are read" not in result.stdout
     assert any(r.method == "POST" and r.path == "/jobs" and b"spec" in r.body for r in requests)

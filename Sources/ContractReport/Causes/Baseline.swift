@@ -10,26 +10,25 @@ package struct Baseline: Sendable, Hashable {
         package let description: String
     }
 
-    /// Maps each cause's ID to the operations or checks in which it is accepted. An empty set accepts it everywhere.
-    private var places: [String: Set<String>] = [:]
-    /// Maps each cause's ID to a description for people who read the file.
-    private var descriptions: [String: String] = [:]
+    struct Entry: Sendable, Hashable {
+        /// A description for people who read the file.
+        var what: String
+        var cause: String
+        /// The operations or checks in which the cause is accepted. An empty set accepts it everywhere.
+        var places: Set<String>
+        var notes: JSONObject = [:]
+    }
+
+    var entries: [Entry] = []
+    /// The user's notes at the top level of the file.
+    private var notes: JSONObject = [:]
 
     /// The checks of earlier releases that would have stopped at an accepted violation in this run.
     private var stoppedChecks: Set<String> = []
     /// Whether a violation was accepted only because an earlier release would not have reached it.
     package private(set) var hasAcceptedUnlisted = false
 
-    /// Accepts all the contract violations in a report, including those that an earlier baseline accepted.
-    package init(of report: Report) {
-        for finding in report.findings where finding.severity == .violation || finding.severity == .accepted {
-            let sentence = FindingText(finding, in: report.coverage).sentence
-            for cause in finding.causes {
-                places[cause.id, default: []].formUnion([cause.place].compactMap(\.self))
-                descriptions[cause.id] = descriptions[cause.id] ?? sentence
-            }
-        }
-    }
+    package init() {}
 
     package init(parsing text: [UInt8]) throws(Fault) {
         try self.init(InputFile(bytes: text, name: "", kind: .baseline))
@@ -51,6 +50,7 @@ package struct Baseline: Sendable, Hashable {
             throw fault("/accepted", "expected a list of violations; --write-baseline writes one")
         }
         try checkFields(of: json, at: "", ["accepted"])
+        notes = Self.notes(in: json)
         for (index, entry) in entries.enumerated() {
             try checkFields(of: entry, at: "/accepted/\(index)", ["what", "cause", "where"])
             guard let cause = entry["cause"]?.stringValue.map(Cause.masked) else {
@@ -60,10 +60,15 @@ package struct Baseline: Sendable, Hashable {
             guard let names = list.arrayValue?.map(\.stringValue), !names.contains(nil) else {
                 throw fault("/accepted/\(index)/where", "expected a list of strings")
             }
-            let isEverywhere = names.isEmpty || places[cause]?.isEmpty == true
-            places[cause] = isEverywhere ? [] : places[cause, default: []].union(names.compactMap(\.self))
-            descriptions[cause] = entry["what"]?.stringValue ?? cause
+            self.entries.append(
+                Entry(
+                    what: entry["what"]?.stringValue ?? cause, cause: cause, places: Set(names.compactMap(\.self)),
+                    notes: Self.notes(in: entry)))
         }
+    }
+
+    private static func notes(in value: JSON) -> JSONObject {
+        JSONObject((value.objectValue?.members ?? []).filter { isNote($0.key) })
     }
 
     /// Fields in which people record why a violation is accepted.
@@ -74,42 +79,40 @@ package struct Baseline: Sendable, Hashable {
 
     /// The file's contents. They are sorted, with one operation or check per line, so that a diff is easy to review.
     package var text: String {
-        let entries = places.sorted { $0.key < $1.key }.map { id, places -> JSON in
-            [
-                "what": .string(descriptions[id] ?? id), "cause": .string(id),
-                "where": .array(places.sorted().map { .string($0) }),
+        let rows = entries.sorted { $0.cause < $1.cause }.map { entry -> JSON in
+            let fields: JSONObject = [
+                "what": .string(entry.what), "cause": .string(entry.cause),
+                "where": .array(entry.places.sorted().map { .string($0) }),
             ]
+            return .object(JSONObject(fields.members + entry.notes.members))
         }
-        return JSON.object(["accepted": .array(entries)]).prettyPrinted() + "\n"
+        return JSON.object(JSONObject(notes.members + [("accepted", .array(rows))])).prettyPrinted() + "\n"
     }
 
-    package var count: Int { places.count }
+    package var count: Int { Set(entries.map(\.cause)).count }
 
     /// Whether every cause of the finding is accepted at the place where it occurred.
     ///
     /// A check of an earlier release stopped at its first failure, so a baseline of that release cannot list what the
-    /// rest of the check would have found. The checks that replace that rest are therefore accepted as well.
-    mutating func accepts(_ finding: Finding, formerChecks: [String]) -> Bool {
-        let isListed = finding.causes.allSatisfy { cause in
-            lists(cause, at: cause.place) || formerChecks.contains { lists(cause, at: $0) }
-        }
-        if isListed {
-            stoppedChecks.formUnion(formerChecks.filter { check in finding.causes.contains { lists($0, at: check) } })
+    /// rest of the check would have found. The checks that replace that rest are therefore accepted as well,
+    /// unless they find a secret or a failed access check.
+    mutating func accepts(_ finding: Finding, in check: Check?) -> Bool {
+        let formerChecks = check?.formerNames ?? []
+        let matches = finding.causes.map { cause in entries.filter { $0.accepts(cause, in: check) } }
+        if !matches.contains(where: \.isEmpty) {
+            for entry in matches.joined() { stoppedChecks.formUnion(entry.places.intersection(formerChecks)) }
             return true
         }
-        guard !stoppedChecks.isDisjoint(with: formerChecks) else { return false }
+        guard !stoppedChecks.isDisjoint(with: formerChecks), finding.seriousness != .exposure else { return false }
         hasAcceptedUnlisted = true
         return true
     }
+}
 
-    private func lists(_ cause: Cause, at place: String?) -> Bool {
-        cause.ids.compactMap { places[$0] }.contains { $0.isEmpty || place.map($0.contains) ?? true }
-    }
-
-    /// Describes the accepted violations that the report no longer has. The report must be of a complete run.
-    func gone(from report: Report) -> [String] {
-        let found = Set(report.findings.flatMap(\.causes).flatMap(\.ids))
-        let gone = places.filter { !found.contains($0.key) && $0.value.isDisjoint(with: stoppedChecks) }
-        return gone.keys.sorted().map { descriptions[$0] ?? $0 }
+extension Baseline.Entry {
+    func accepts(_ cause: Cause, in check: Check?) -> Bool {
+        guard cause.ids.contains(self.cause) else { return false }
+        guard let place = cause.place, !places.isEmpty else { return true }
+        return !places.isDisjoint(with: [place] + (check?.names ?? []))
     }
 }

@@ -35,6 +35,7 @@ extension Finding {
     /// fault that shows in several scenarios needs a name without it.
     var groupNames: [String] {
         if let deviation { return ["habit \(deviation.row) \(deviation.sentence)"] }
+        if let group { return [group] }
         guard let expectation, fault == nil, violations.isEmpty else { return [cause.id] }
         switch expectation.subject {
         case .message: return ["wording"]
@@ -119,8 +120,9 @@ extension GatewayFault {
     /// Whether the fault affects requests at random, regardless of their operation.
     fileprivate var isEverywhere: Bool {
         switch self {
-        case .rateLimit, .lostServer, .cached, .noAnswer: true
-        case .ownPage, .sizeLimit, .redirect: false
+        case .rateLimit, .cached: true
+        // An operation that always loses its response can be accepted, but an outage must not be.
+        case .lostServer, .noAnswer, .ownPage, .sizeLimit, .redirect: false
         }
     }
 }

@@ -9,10 +9,15 @@ enum ExchangeDeviation: Int, CaseIterable {
     case doubleBody = 54
     case nullBreaksOff = 57
     case negativeLimitBreaksOff = 65
+    /// The mock does not imitate these two, so they are no quirks and follow the profile.
+    case noDeprecatedPaths = 133
+    case noHead = 134
 
     fileprivate var facts: (quirk: String, summary: String) {
         switch self {
         case .followersAnswerTwice: ("followers-answer-twice", "a follower's redirect contains two JSON documents")
+        case .noDeprecatedPaths: ("no-deprecated-paths", "the server does not have a deprecated path")
+        case .noHead: ("no-head", "the server does not allow HEAD")
         case .doubleBody: ("double-body", "an empty request body gets a response with two JSON documents")
         case .nullBreaksOff: ("null-breaks-off", "a request body of null closes the connection")
         case .negativeLimitBreaksOff: ("negative-limit-breaks-off", "a negative limit closes the connection")
@@ -29,6 +34,8 @@ enum ExchangeDeviation: Int, CaseIterable {
         case .followersAnswerTwice:
             return isBodyAtFault && exchange.status == 302 && exchange.method != "GET"
                 && Self.isTwoEnvelopes(exchange.responseBody.bytes)
+        case .noDeprecatedPaths: return exchange.isUnrouted && Self.deprecatedOperations.contains(operation)
+        case .noHead: return exchange.isRejectedHead
         case .doubleBody:
             return isBodyAtFault && exchange.status == 400 && exchange.requestBody == .whole([])
                 && Self.doubleBodyOperations.contains(operation) && Self.isTwoEnvelopes(exchange.responseBody.bytes)
@@ -45,6 +52,12 @@ enum ExchangeDeviation: Int, CaseIterable {
     private static let doubleBodyOperations: Set = [
         "updateJob", "createExecutor", "updateExecutor", "registerLocalExecutor", "reportLocalExecutions",
         "cleanupOldExecutionLogs", "backupDatabaseToFile", "restoreDatabase",
+    ]
+
+    private static let deprecatedOperations: Set = [
+        "rotateCredentialSecret", "getAccountAISettings", "updateAccountAISettings", "createJobConfigurations",
+        "classifyPromptIntent", "analyzeConversation",
+        "listAccountPromptRequests", "backupDatabaseToFile", "getBackupRestoreProgress",
     ]
 
     private static func isTwoEnvelopes(_ bytes: [UInt8]) -> Bool {
@@ -71,6 +84,16 @@ extension KnownDeviation {
             KnownDeviation(row: $0.rawValue, "\($0.facts.summary) (\($0.facts.quirk))", [])
         }
     }
+}
+
+extension RecordedExchange {
+    /// Whether the response is the router's own 404 or 405.
+    package var isUnrouted: Bool {
+        let body = responseBody.bytes
+        return status == 404 && body.starts(with: "404 page not found".utf8) || status == 405 && body.isEmpty
+    }
+
+    package var isRejectedHead: Bool { method == "HEAD" && status == 405 }
 }
 
 extension RecordedBody {

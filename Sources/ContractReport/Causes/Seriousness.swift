@@ -1,5 +1,7 @@
 /// How much a finding matters to whoever runs the server, the most serious first.
 enum Seriousness: Comparable {
+    /// The server lacks routes. An older version explains many other findings.
+    case version
     /// A secret or another account's row is exposed, or a request got past authentication or a scope.
     case exposure
     /// A valid request gets no usable response.
@@ -10,6 +12,10 @@ enum Seriousness: Comparable {
 
     /// - Parameter expectations: Every expectation that the exchange failed.
     init(of finding: Finding, _ expectations: [Finding.Expectation]) {
+        if finding.summary?.cause == Finding.missingRouteCause {
+            self = .version
+            return
+        }
         guard finding.kind == .response, finding.fault == nil, let exchange = finding.exchange else {
             self = finding.fault == nil ? .behaviour : .outage
             return
@@ -22,7 +28,7 @@ enum Seriousness: Comparable {
         self = expectations.map { Self.of($0.subject, status: status) }.min() ?? (status >= 500 ? .outage : ofSchema)
     }
 
-    private static func of(_ subject: Finding.Expectation.Subject, status: Int) -> Seriousness {
+    static func of(_ subject: Finding.Expectation.Subject, status: Int) -> Seriousness {
         let denials = [401, 403]
         switch subject {
         case .secret, .ownRows: return .exposure

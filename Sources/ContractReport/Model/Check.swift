@@ -7,6 +7,14 @@ package struct Check: Sendable, Hashable {
         case skipped(reason: String)
     }
 
+    /// How far a check has come. Its outcome does not tell, because an excused violation makes it a skipped one.
+    package enum Progress: Sendable, Hashable {
+        case notRun
+        /// It has ended at a failed expectation.
+        case stopped
+        case complete
+    }
+
     /// A name that is unique within the scenario, such as `a job without project is refused`.
     package var name: String
     /// The name of the group of checks that run in order with this one, such as `jobs` or `credentials`.
@@ -17,6 +25,9 @@ package struct Check: Sendable, Hashable {
     package var durationMilliseconds: Double
     /// The full names of the checks of earlier releases that this one replaces, wholly or in part.
     package var formerNames: [String] = []
+    /// The full names of the current checks that had its expectations in an earlier release.
+    package var splitFrom: [String] = []
+    package var progress = Progress.notRun
 
     package init(
         name: String, scenario: String, operationID: String? = nil, outcome: Outcome, durationMilliseconds: Double = 0
@@ -30,4 +41,7 @@ package struct Check: Sendable, Hashable {
 
     /// `jobs: a job without project is refused`
     package var fullName: String { "\(scenario): \(name)" }
+
+    /// Every name under which a baseline can list its violations.
+    var names: [String] { [fullName] + formerNames + splitFrom }
 }

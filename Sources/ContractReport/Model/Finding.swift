@@ -49,6 +49,8 @@ package struct Finding: Sendable, Hashable {
     package var expectation: Expectation?
     /// The name of the request's API, if the run checks another one. Such a finding is never more than a warning.
     package var uncheckedAPI: String?
+    /// Findings with the same value are reported as one, although a baseline lists each cause.
+    var group: String?
     /// The known deviation that explains it.
     package internal(set) var deviation: KnownDeviation?
 
@@ -64,7 +66,7 @@ package struct Finding: Sendable, Hashable {
     private(set) var causes: Set<Cause> = []
     /// The seriousness of the worst occurrence.
     private(set) var seriousness = Seriousness.behaviour
-    /// The check's other failed expectations about the same exchange.
+    /// The check's failed expectations that this finding has caused.
     private var consequences: [Expectation] = []
 
     package init(
@@ -88,7 +90,7 @@ package struct Finding: Sendable, Hashable {
     /// Whether only the wording of a message differs from what was expected.
     var isAboutWording: Bool { expectation?.subject == .message }
 
-    /// Adds another failed expectation about the same exchange, so that the exchange is reported only once.
+    /// Adds a failed expectation that this finding has caused, so that one fault is reported once.
     package mutating func absorb(_ consequence: Expectation) { consequences.append(consequence) }
 
     /// A copy with its causes, seriousness, operations and checks filled in, ready to be grouped with others.

@@ -62,6 +62,10 @@ package struct Report: Sendable {
     /// Whether the run was interrupted, in which case a lack of findings does not mean that it passed.
     package var isInterrupted = false
     private var couldNotRun = false
+    /// Whether every scenario of the suite has run.
+    package var isWhole = false
+    /// Why the findings say nothing about the server in its usual state, so that no baseline may be written from them.
+    package var outage: String?
     /// The run fails if ``Coverage/provocablePercentage`` is below this.
     package var minimumCoverage: Double?
     package var operationGate = OperationGate()
@@ -97,7 +101,7 @@ package struct Report: Sendable {
         var check = check
         for var finding in findings {
             finding.checkName = check.fullName
-            finding = judged(finding, formerChecks: check.formerNames)
+            finding = judged(finding, in: check)
             let isNews = isNews(finding)
             switch finding.severity {
             case .warning: continue
@@ -151,7 +155,7 @@ package struct Report: Sendable {
     }
 
     /// Returns the finding with the severity that this report's options, known deviations and baseline give it.
-    private mutating func judged(_ finding: Finding, formerChecks: [String] = []) -> Finding {
+    private mutating func judged(_ finding: Finding, in check: Check? = nil) -> Finding {
         var finding = finding.settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
         let chosen = finding.uncheckedAPI == nil ? severities[finding.kind] : nil
@@ -160,10 +164,28 @@ package struct Report: Sendable {
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation
             finding.severity = .deviation
-        } else if baseline?.accepts(finding, formerChecks: formerChecks) == true {
+        } else if baseline?.accepts(finding, in: check) == true {
             finding.severity = .accepted
         }
         return finding
+    }
+
+    /// Whether a known deviation or the baseline would keep this finding of a check from failing the run.
+    package func excuses(_ finding: Finding, in check: Check) -> Bool {
+        var finding = finding
+        finding.checkName = check.fullName
+        var copy = self
+        return copy.judged(finding, in: check).severity != .violation
+    }
+
+    /// Fails a run that the server has kept from reaching its end, whatever the baseline accepts.
+    package mutating func endEarly(because reason: String) {
+        outage = reason
+        guard counts.contractViolations == 0 else { return }
+        let finding = Finding(
+            .response, cause: "the run ended early", message: "the run ended early: \(reason)",
+            advice: "run the suite again when the server works; a baseline cannot accept this", severity: .violation)
+        _ = isNews(finding.settled)
     }
 
     package mutating func add(strictFailures failures: [StrictFailure]) {

@@ -10,7 +10,6 @@ struct AccountSetup: Sendable {
     let target: SuiteTarget
     let recorder: Recorder
     let options: SuiteOptions
-    let mayHarm: Bool
 
     /// Enough tokens for the prompts of a run.
     private static let tokens: Int64 = 5_000
@@ -19,7 +18,8 @@ struct AccountSetup: Sendable {
     func callers(_ client: Scheduler0, isAdmin: Bool) async throws -> Callers {
         guard isAdmin else { return try await guest(client) }
         let usesUpQuotas =
-            try mayHarm && Scenarios.chosen(by: options).contains { $0.name == QuotaScenario.scenario.name }
+            try recorder.permissions.allow(.cluster)
+            && Scenarios.chosen(by: options).contains { $0.name == QuotaScenario.scenario.name }
         let (accounts, homeID) = try await homeAccount(client, usesUpQuotas: usesUpQuotas, tokens: Self.tokens)
         let home = try await caller(client, homeID, Self.workingScopes)
         var other: Caller?
@@ -30,14 +30,14 @@ struct AccountSetup: Sendable {
         for scope in Scope.allCases { scoped[scope] = try await caller(client, homeID, [scope]) }
         return Callers(
             home: home, other: other, admin: client.authenticated(by: client.authentication, account: homeID),
-            login: target.operatorLogin, scoped: scoped, accounts: accounts, mayHarm: mayHarm)
+            login: target.operatorLogin, scoped: scoped, accounts: accounts)
     }
 
     /// The account to work in: one of the suite's own if it may create accounts, otherwise the given one.
     func homeAccount(
         _ admin: Scheduler0, usesUpQuotas: Bool, tokens: Int64
     ) async throws -> (accounts: SuiteAccounts?, id: Int64) {
-        if !target.staysInAccount {
+        if !target.staysInAccount, await opensOtherAccounts(admin) {
             let own = try await recorder.ifRouted {
                 let accounts = try await SuiteAccounts.found(by: admin, usesUpQuotas: usesUpQuotas)
                 return (accounts: accounts, id: try await accounts.account(for: .home, tokens: tokens))
@@ -51,6 +51,18 @@ struct AccountSetup: Sendable {
         let account = target.account ?? 1
         try await spareSystemAccount(admin, account)
         return (nil, account)
+    }
+
+    /// The real server lets even an admin key into no account but its own.
+    private func opensOtherAccounts(_ admin: Scheduler0) async -> Bool {
+        guard target.operatorLogin == nil, let own = target.account else { return true }
+        let elsewhere = RowReader(recorder: recorder, account: own == 1 ? "2" : "1", timeout: options.timeout)
+        guard [401, 403].contains(await elsewhere.get("/projects?limit=1&offset=0")?.status) else { return true }
+        recorder.change {
+            $0.notes.append(
+                "the key opens only account \(own), so the run stayed there; the operator's login checks more")
+        }
+        return false
     }
 
     /// Projects of the System account cannot be deleted, so none is created there.
@@ -86,7 +98,7 @@ struct AccountSetup: Sendable {
             scoped[scope] = try? await caller(client, account, [scope])
         }
         return Callers(
-            home: home, other: nil, admin: nil, login: nil, scoped: scoped, accounts: nil, mayHarm: mayHarm,
+            home: home, other: nil, admin: nil, login: nil, scoped: scoped, accounts: nil,
             lacking: lacking)
     }
 

@@ -39,16 +39,13 @@ struct Callers: Sendable {
     let scoped: [Scope: Caller]
     /// Accounts for scenarios that need one of their own; nil when the suite has to stay in the one given.
     let accounts: SuiteAccounts?
-    /// Whether destructive checks, which would harm a production cluster, may run.
-    let mayHarm: Bool
+
     /// The scopes that the key of the home account does not have.
     var lacking: Set<Scope> = []
 
     /// Whether the home account is the suite's own, and holds nothing else.
     var ownsHome: Bool { accounts != nil }
 
-    /// Whether the suite may use executions of the home account's quota.
-    var maySpendExecutions: Bool { ownsHome || mayHarm }
 }
 
 /// The reasons that a report gives for a skipped check.
@@ -59,12 +56,21 @@ enum SkipReason {
     static let missingRoute = "needs a route that the server does not have"
     static let systemProject =
         "would leave a project in the System account, where none can be deleted: give another --account-id"
-    static let harmful = "destructive: runs only against this mock or with --may-harm"
-    static let crashesHandler = "can crash a request handler: runs only against this mock or with --may-harm"
-    static let spendsExecutions = "uses executions of your account: runs only against this mock or with --may-harm"
+    static let spendsExecutions = "uses executions of your account: allow that with --run-jobs"
+    static let changesUsersAccount = "could change the log or the AI settings of your account"
+    static let limitedToAccount = "changes the cluster, and --account-id limits the run to one account"
+    static let endsNode = "would end the node before the clean-up if it were accepted: runs only against this mock"
     static let stalledTask = "needs an async task, and an earlier one has not ended"
-    static let leavesAccount =
-        "would leave an account behind: runs only the first time, against this mock or with --may-harm"
+    static let stalledLog = "needs the execution log, which an earlier check has waited for in vain"
+    static let cached = "needs to see a change, and a cache serves the reads"
+    static let deprecatedPath = "the server does not have this deprecated path, which is optional"
+    static let noCredit = "the account's AI credit is exhausted"
+    static let noAIQuota = "the account's monthly AI quota is exhausted"
+    static let leavesAccount = "would leave another account behind: runs only the first time"
+
+    static func needsMayHarm(_ harm: String) -> String {
+        "\(harm): needs --may-harm, which is only for a cluster that can be thrown away"
+    }
 
     static func noScope(_ scope: Scope) -> String { "needs a key with scope \(scope)" }
 }

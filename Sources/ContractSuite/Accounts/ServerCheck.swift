@@ -71,12 +71,6 @@ struct ServerCheck: Sendable {
         }
     }
 
-    /// Whether destructive checks may run. By default they run only against this mock.
-    func mayHarm(_ client: Scheduler0) async -> Bool {
-        if let mayHarm = options.mayHarm { return mayHarm }
-        return await MockProof(client: client, recorder: recorder, timeout: options.timeout).holds()
-    }
-
     /// Whether the user's credentials have admin rights. It throws if the server rejects them.
     func isAdmin(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
         do throws(Scheduler0Error) {

@@ -9,7 +9,9 @@ import WireJSON
 /// earlier runs, by name, and creates only those that are missing.
 final class SuiteAccounts: Sendable {
     enum Purpose: String, CaseIterable, Sendable {
-        case home, other, balances, features, schedules
+        case home, other, balances, schedules
+        /// This account never has jobs, so feature 3 activates none, and nothing in it changes by itself.
+        case features
         /// Jobs run in this account, so that their late log rows do not disturb other checks.
         case runs
         /// This account is never given tokens.
@@ -31,7 +33,7 @@ final class SuiteAccounts: Sendable {
     /// This many of the newest accounts are searched for those of an earlier run.
     private static let depth: Int64 = 50
 
-    /// The quota of a new account. With more, cleaning up the log would deactivate its jobs (`cleanup-retires-jobs`).
+    /// The quota of a new account.
     private static let executions: Int64 = 1_000
 
     private init(admin: Scheduler0) { self.admin = admin }

@@ -24,15 +24,13 @@ extension TestContext {
 
     /// Deletes the projects, with their jobs, and the executors that a run of the suite has created.
     private static func empty(_ account: Int64, _ admin: Scheduler0) async throws {
-        func isOfTheSuite(_ author: String?, _ owner: Int64?) -> Bool {
-            author?.hasPrefix(Recorder.anyAuthor) == true && owner == account
-        }
+
         for project in try await admin.listProjects(.init(limit: 100), account: account).items
-        where isOfTheSuite(project.createdBy, project.accountID) {
+        where project.accountID == account && RowGuard.isOfAnyRun(author: project.createdBy, name: project.name) {
             try await admin.deleteProject(project.id, deletedBy: "contract suite", account: account)
         }
         for executor in try await admin.listExecutors(.init(limit: 100), account: account).items
-        where isOfTheSuite(executor.createdBy, executor.accountID) {
+        where executor.accountID == account && RowGuard.isOfAnyRun(author: executor.createdBy, name: executor.name) {
             try await admin.deleteExecutor(executor.id, deletedBy: "contract suite", account: account)
         }
     }

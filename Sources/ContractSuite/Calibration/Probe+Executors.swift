@@ -26,7 +26,7 @@ extension Probe {
         )
         .explains(
             row: 91, "a deleted executor can still be read",
-            [.init("executors: a deleted executor cannot be *", .accepted(insteadOf: 404))]),
+            [.init("executors: a deleted executor cannot be read", .accepted(insteadOf: 404))]),
         Probe("unknown-executor-delete-is-bad-request") { server in
             var response = try await server.delete("/executors/\(server.deletedExecutor())")
             // This server lets a deleted executor be deleted again, so try an ID that has never existed.
@@ -105,9 +105,11 @@ extension Probe {
                 .decides("a report with state 7", present: 200, absent: .error(400, "state"))
         },
         Probe("reported-jobs-stay-active") { server in
-            if !server.test.callers.ownsHome { try server.needsMayHarm("uses one execution of the account's quota") }
+            try server.needs(.usersExecutions)
             let job = try await server.reportedJob(states: [1], ["spec": nil, "status": "active"])
             let status = try await server.read("/jobs/\(job)").field("status")
+            // A finished one-time job that is still active may keep the real server from starting (inferred).
+            _ = try await server.delete("/jobs/\(job)")
             return Result(
                 present: status == "active", absent: status == "inactive",
                 "after its reported run, a one-time job is \(status.text)")

@@ -15,7 +15,8 @@ extension Probe {
             row: 56, "malformed JSON for a project is a 400, not a 422",
             [.init("bodies: createProject *", .status(422, found: 400))]),
         Probe("error-objects") { server in
-            let response = try await server.send("POST", "/projects", ["description": "d", "createdBy": server.author])
+            let response = try await server.send(
+                "POST", "/projects", ["description": server.author, "createdBy": server.author])
             let isAboutName = response.matches(.error(400, "name"))
             return Result(
                 present: isAboutName && response.data.objectValue != nil,
@@ -62,7 +63,7 @@ extension Probe {
         _ quirk: String, _ method: String, _ path: String, body: String = "", otherwise: RawResponse.Pattern
     ) -> Probe {
         Probe(quirk) { server in
-            try server.needsMayHarm("crashes a request handler, and a gateway may then take the node out of service")
+            try server.needs(.handler)
             let (test, description) = (server.test, "\(method) \(path)\(body.isEmpty ? "" : " with \(body)")")
             let request = TransportRequest(
                 method: method, url: "\(test.client.baseURL)/api/v1\(path)",
@@ -99,7 +100,7 @@ extension Probe {
 
     private static func unknownNode(_ quirk: String, _ action: String, present: RawResponse.Pattern) -> Probe {
         Probe(quirk) { server in
-            try server.needsMayHarm("requests a change of cluster membership")
+            try server.needs(.cluster)
             return try await server.send("POST", "/cluster/\(action)?nodeId=\(RowID.unknown)")
                 .decides("\(action) of an unknown node", present: present, absent: .error(404, "node"))
         }

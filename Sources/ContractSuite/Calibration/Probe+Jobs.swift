@@ -60,7 +60,7 @@ extension Probe {
                 .decides("a job of a deleted executor", present: 202, absent: .error(400, "executor"))
         },
         Probe("system-account-unchecked") { server in
-            try server.needsMayHarm("sends an invalid job to the System account")
+            try server.needs(.cluster)
             try server.needs(server.test.callers.login != nil, SkipReason.noLogin)
             let client = server.test.client
             let job: JSON = [
@@ -111,8 +111,8 @@ extension Probe {
         .explains(
             row: 22, "updating a job requires projectId, and never moves the job",
             [
-                .init("jobs: an update needs no projectId", .wrongStatus(404)),
-                .init("jobs: updateJob stores projectId", .value("projectId")),
+                .init("jobs: an update needs no projectId", .wrongStatus(404))
+
             ]),
         Probe("deleted-jobs-readable") { server in
             let response = try await server.send("GET", "/jobs/\(server.deletedJob())")

@@ -9,7 +9,10 @@ extension Probe {
             return Result(
                 present: keys == ["limit"], absent: keys == ["executors", "limit", "offset", "total"],
                 "an empty list of executors has the fields \(keys.joined(separator: ", "))")
-        },
+        }
+        .explains(
+            row: 61, "the list of executors omits an offset of 0",
+            [.init("paging: /executors* returns its limit, offset and total", .value("offset", found: "none"))]),
         Probe("empty-list-unchecked") { server in
             _ = try await server.emptyExecutorList()
             let response = try await server.send("GET", "/executors?orderBy=nonsense")
@@ -34,8 +37,8 @@ extension Probe {
                 "GET /executors with an invalid orderBy", present: .error(500, "order"), absent: .error(400, "order"))
         }
         .explains(
-            row: 59, "an invalid query for the list of executors is a 500",
-            [.init("paging: /executors?* is refused", .wrongStatus(500))]),
+            row: 59, "an invalid order for the list of executors is a 500",
+            [.init("paging: /executors?order* is refused", .wrongStatus(500))]),
         Probe("empty-page-is-null") { server in
             let rows = try await server.read("/executions?limit=1&jobId=\(RowID.unknown)")["executions"]
             return Result(

@@ -63,7 +63,7 @@ extension Probe {
 
             ]),
         Probe("prompts-cost-no-token") { server in
-            try server.needsMayHarm(Prober.spendsCredits)
+            try server.needs(.usersCredit)
             let path = "/accounts/\(server.test.home.account)/tokens"
             let before = try await server.test.raw("GET", path).data["tokens"]?.intValue
             let data = try await server.prompt(["prompt": .string(PromptScenario.sentence)]).required(200)
@@ -82,7 +82,7 @@ extension Probe {
                 .init("schedule: without tokens nothing is scheduled", .accepted(insteadOf: 402)),
             ]),
         Probe("failed-schedules-count") { server in
-            try server.needsMayHarm(Prober.spendsCredits)
+            try server.needs(.usersCredit)
             try server.needs(server.test.callers.ownsHome, SkipReason.noOwnAccount)
             let before = try await server.read("/ai/prompt-requests?limit=1")["total"]?.intValue
             let request: JSON = [
@@ -101,12 +101,11 @@ extension Probe {
 }
 
 extension Prober {
-    /// This applies even to an invalid prompt, since a server of another version may accept it.
-    fileprivate static let spendsCredits = "can spend AI credits"
 
     /// Sends a prompt to the older path, where the response shows the API level, or else to the current one.
     fileprivate func prompt(_ body: JSON) async throws -> RawResponse {
-        try needsMayHarm(Self.spendsCredits)
+        // Even an invalid prompt counts, since a server of another version may accept it.
+        try needs(.usersCredit)
         let old = try await test.recorder.ifRouted {
             let response = try await send("POST", "/prompt", body)
             try needs(response.status != 404, "POST /prompt returns \(response.summary)")

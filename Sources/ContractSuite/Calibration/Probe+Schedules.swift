@@ -20,14 +20,7 @@ extension Probe {
                 present: start.instant == Instant(rfc3339: "2099-01-01T00:00:00+09:00"),
                 absent: start.instant == Instant(rfc3339: Prober.start),
                 "startDate \(Prober.start) in Asia/Tokyo is read back as \(start.text)")
-        }
-        .explains(
-            row: 73, "updating a job shifts its dates by the offset of its timezone",
-            [
-                .init(
-                    "jobs: an update keeps the dates of a job outside UTC",
-                    .value("startDate", found: "2097-01-01T08:00:00Z"))
-            ]),
+        },
         Probe("first-run-at-start-date") { server in
             let start = "2098-12-30T12:00:00Z"
             let (_, run) = try await server.plannedJob(start: start)
@@ -53,7 +46,7 @@ extension Probe {
             return Result(present: count == 1, absent: count == 0, "planned runs logged for a new local job: \(count)")
         },
         Probe("last-execution-unset") { server in
-            if !server.test.callers.ownsHome { try server.needsMayHarm("uses one execution of the account's quota") }
+            try server.needs(.usersExecutions)
             let job = try await server.reportedJob(states: [1])
             let row = try await server.read("/jobs/\(job)")
             let last = row.field("lastExecutionDate")

@@ -28,7 +28,14 @@ extension Probe {
             return Result(
                 present: author.isNull && project["id"] != nil, absent: author == server.author,
                 "a project is read back \(author.isNull ? "without" : "with") createdBy")
-        },
+        }
+        .explains(
+            row: 109, "a project stores no authors and no dateModified",
+            [
+                .init("projects: a project keeps its createdBy", .value("createdBy", found: "none")),
+                .init("projects: an update records who made it and when", .value("modifiedBy", found: "none")),
+                .init("projects: updateProject stores modifiedBy", .value("modifiedBy", found: "null")),
+            ]),
         Probe("update-skips-zero-values") { server in
             let job = try await server.job(["retryMax": 2])
             let retries = try await server.updatedJob(job, ["retryMax": 0])["retryMax"] ?? 0
@@ -52,7 +59,7 @@ extension Probe {
                 "a task's input has \(hasAccount == true ? "an" : "no") accountId")
         },
         Probe("test-jobs-are-bare") { server in
-            try server.needsMayHarm("makes the server call a webhook")
+            try server.needs(server.test.callers.ownsHome, SkipReason.noOwnAccount)
             let executor = try await server.deadWebhookExecutor()
             let result = try await server.send("POST", "/executors/\(executor)/test-invoke", [:]).required(200)
             let hasID = result["payload"]?["job"]?.objectValue?.keys.contains("id")

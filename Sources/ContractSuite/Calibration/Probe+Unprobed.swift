@@ -27,13 +27,22 @@ extension Probe {
                 [.init("backups: an admin key can *", .wrongStatus(404))]),
         undecided("update-checks-admin-scope", "never probed: it asks for the scope admin"),
         undecided("model-names-keep-spaces", "never probed: it replaces the account's AI settings"),
-        undecided("unknown-features-removed", "never probed: it removes a feature of the account"),
-        undecided("any-path-is-restored", "never probed: a restore replaces the cluster's data"),
+        undecided("unknown-features-removed", "never probed: it removes a feature of the account")
+            .explains(
+                row: 121, "removing an unknown feature succeeds",
+                [.init("features: removeFeatureFromAccount with *:99} is refused", .status(404, found: 204))]),
+        undecided("any-path-is-restored", "never probed: a restore replaces the cluster's data")
+            .explains(
+                row: 123, "a restore accepts a path outside the backup folder",
+                [.init("backups: restoreDatabase does not leave its folder", .status(400, found: 202))]),
         undecided("finished-jobs-crash-server", "never probed: the server would not start again"),
         undecided("feature-three-requeues-jobs", "never probed: adding feature 3 can crash the server"),
         undecided("quota-checked-after-attempt", "needs an exhausted execution quota"),
-        undecided("outcomes-have-no-identity", "needs a job that runs"),
         undecided("finishing-sets-date-modified", "needs a job that runs"),
+        undecided("outcomes-have-no-identity", "needs a job that runs")
+            .explains(
+                row: 124, "a run's outcome is logged without a uniqueId",
+                [.init("runs: a run is logged with a uniqueId", .value("uniqueId", found: ""))]),
         undecided("runs-after-end-date", "needs a job that runs"),
         undecided("attempts-keep-their-request", "needs a job that runs and calls a receiver"),
         undecided("finished-jobs-are-rewritten", "needs a job that runs and calls a receiver"),

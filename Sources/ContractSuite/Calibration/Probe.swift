@@ -42,7 +42,10 @@ struct Probe: Sendable {
         do { result = try await run(prober) } catch { result = error as? Result ?? Result(.notProbed, "\(error)") }
         let seen = recorder.endCheck()
         if let obstacle = seen.obstacle {
-            recorder.change { $0.add(obstacle.finding) }
+            // No scenario will get further, so the responses that have led to the obstacle are reported now.
+            for finding in seen.findings where finding.operationID == obstacle.finding.operationID {
+                recorder.change { $0.add(finding) }
+            }
             prober.obstacle = prober.obstacle ?? obstacle.message
             result = Result(.notProbed, obstacle.message)
         } else if let reason = seen.skipReason {

@@ -26,7 +26,12 @@ final class Prober {
         if !isMet { throw Calibration.Result(.notProbed, reason) }
     }
 
-    func needsMayHarm(_ harm: String) throws { try needs(test.callers.mayHarm, "needs --may-harm: \(harm)") }
+    func needs(_ reach: Reach) throws {
+        if reach == .usersExecutions, test.callers.ownsHome { return }
+        guard let reason = test.permissions.objection(to: reach) else { return }
+        // Up to 0.5.0 these options ran the probe, and `--check` must still pass with the file that they wrote.
+        throw Calibration.Result(test.permissions.mayHarm ? .inconclusive : .notProbed, reason)
+    }
 
     // MARK: - Requests
 
@@ -91,7 +96,8 @@ final class Prober {
     /// An executor with a webhook at which nothing can listen.
     func deadWebhookExecutor() async throws -> Int64 {
         try await executor([
-            "type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "POST", "command": "",
+            "type": "webhook_url", "webhookUrl": .string(TestContext.deadWebhook), "webhookMethod": "POST",
+            "command": "",
         ])
     }
 

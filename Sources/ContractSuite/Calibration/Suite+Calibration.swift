@@ -31,10 +31,10 @@ extension Suite {
     private static func probingCallers(
         _ session: Session, _ client: Scheduler0, isAdmin: Bool
     ) async throws(CouldNotRun) -> Callers {
-        let (recorder, mayHarm) = (session.recorder, session.options.mayHarm == true)
+        let (recorder, mayHarm) = (session.recorder, session.options.mayHarm)
         var target = recorder.target
         if target.operatorLogin == nil { target.staysInAccount = true }
-        let setup = AccountSetup(target: target, recorder: recorder, options: session.options, mayHarm: mayHarm)
+        let setup = AccountSetup(target: target, recorder: recorder, options: session.options)
         do {
             let (accounts, id) = try await setup.homeAccount(client, usesUpQuotas: false, tokens: mayHarm ? 10 : 0)
             let client = client.authenticated(by: client.authentication, account: id)
@@ -52,8 +52,7 @@ extension Suite {
             }
             return Callers(
                 home: Caller(account: id, client: client, key: "", secret: "", credentialID: 0), other: nil,
-                admin: isAdmin ? client : nil, login: target.operatorLogin, scoped: [:], accounts: accounts,
-                mayHarm: mayHarm)
+                admin: isAdmin ? client : nil, login: target.operatorLogin, scoped: [:], accounts: accounts)
         } catch {
             let reason = recorder.end ?? "cannot set up an account (\(error)): give --account-id"
             throw error as? CouldNotRun ?? CouldNotRun("\(client.baseURL): \(reason)")

@@ -47,6 +47,7 @@ struct CreatedRows: Sendable {
             rows.removeAll { row in row.account == account && path.hasSuffix("/\(row.collection)/\(row.id ?? -1)") }
         }
         if operationID == "createJobs", succeeded { noteUse(of: "jobs", request.headers) }
+        if operationID == "scheduleFromPrompt" { return noteSchedule(request, response, mark: mark) }
         guard let collection = Self.collections[operationID] else { return }
         let isMarked = String(decoding: request.body, as: UTF8.self).contains(mark)
         guard succeeded || isMarked && (response?.status ?? 500) >= 500 else { return }
@@ -56,6 +57,14 @@ struct CreatedRows: Sendable {
         // Of two new rows with the same ID, one must be searched for.
         if rows.contains(where: { $0.collection == collection && $0.id == id }) { id = nil }
         add(collection, id: id, isCertain: succeeded && json?["success"]?.boolValue != false, headers: request.headers)
+    }
+
+    /// Even a schedule that fails may have created its project.
+    private mutating func noteSchedule(_ request: TransportRequest, _ response: TransportResponse?, mark: String) {
+        guard String(decoding: request.body, as: UTF8.self).contains(mark) else { return }
+        for collection in ["projects", "jobs"] { noteUse(of: collection, request.headers) }
+        guard let response, let project = RowID.created(by: request, RawResponse(response)).first else { return }
+        add(project.collection, id: project.id, isCertain: true, headers: request.headers)
     }
 
     private mutating func noteUse(of collection: String, _ headers: [HeaderField]) {

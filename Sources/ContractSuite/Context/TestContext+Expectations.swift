@@ -1,3 +1,4 @@
+import CivilTime
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
@@ -27,6 +28,22 @@ extension TestContext {
             formerFound: ValueText.former(found))
     }
 
+    /// Expects `found` to have every field of `row`.
+    func compare(
+        _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
+    ) throws(Mismatch) {
+        let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }
+        guard !changed.isEmpty else { return }
+        let names = changed.joined(separator: ", ")
+        throw Mismatch(expected: expected, found: "that \(names) changed", about: .value(names), source: source)
+    }
+
+    /// Whether two dates can be readings of a server's clock during one request or task.
+    func areClose(_ first: Instant?, _ second: Instant?) -> Bool {
+        guard let first, let second else { return false }
+        return abs((first - second).milliseconds) <= 2_000
+    }
+
     /// Warns if a message does not contain `word`. The document promises statuses, and not the wording of messages.
     func expectWording(_ message: String, _ word: String, source: Recorder.Recorded? = nil) {
         guard !word.isEmpty, !message.localizedLowercaseContains(word) else { return }
@@ -50,6 +67,9 @@ extension TestContext {
         do throws(Scheduler0Error) {
             _ = try await call()
         } catch {
+            if case .undecodable(let found, _, _) = error {
+                try expectEqual(found, status, "status", about: .status(status))
+            }
             guard case .refused(let refusal) = error else { throw error }
             try expectEqual(refusal.status, status, "status", about: .status(status))
             expectWording(refusal.message, word)

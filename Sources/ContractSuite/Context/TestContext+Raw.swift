@@ -63,7 +63,7 @@ extension TestContext {
         return RawResponse(try await recorder.unrecorded(request, timeout: options.timeout))
     }
 
-    private func rawRequest(
+    func rawRequest(
         _ method: String, _ path: String, _ body: [UInt8], _ caller: RawCaller?
     ) -> TransportRequest {
         var headers = (caller ?? .client(client)).headers

@@ -22,6 +22,11 @@ struct TestContext: Sendable {
     /// The client for most requests. It may read, write and execute in the home account.
     var client: Scheduler0 { callers.home.client }
 
+    var permissions: Permissions { recorder.permissions }
+
+    /// Whether the suite may use executions of the home account's quota.
+    var maySpendExecutions: Bool { callers.ownsHome || permissions.allow(.usersExecutions) }
+
     // MARK: - Checks
 
     /// Runs one check, which fails if `body` throws or any of its responses violates the OpenAPI document.
@@ -32,6 +37,7 @@ struct TestContext: Sendable {
         _ name: String, _ operationID: String? = nil, _ body: () async throws -> Value
     ) async throws(Stop) -> Value? {
         if Task.isCancelled || recorder.end != nil { throw Stop() }
+        if skipsAbsentDeprecatedPath(operationID) { return nil }
         let started = ContinuousClock.now
         recorder.beginCheck()
         var value: Value?
@@ -39,7 +45,8 @@ struct TestContext: Sendable {
         do { value = try await body() } catch { failure = error }
         if failure != nil, Task.isCancelled { throw Stop() }
         let seen = recorder.endCheck()
-        if let reason = seen.skipReason {
+        if skipsAbsentDeprecatedPath(operationID) { return nil }
+        if let reason = seen.skipReason ?? (failure == nil ? nil : seen.exhaustion) {
             let check = Check(
                 name: name, scenario: scenario, operationID: operationID, outcome: .skipped(reason: reason))
             progress(recorder.add(check, seen.findings))
@@ -52,6 +59,7 @@ struct TestContext: Sendable {
         var check = Check(
             name: name, scenario: scenario, operationID: operationID, outcome: .passed,
             durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1))
+        check.progress = failure == nil ? .complete : .stopped
         let findings = failure.map { Self.findings(seen, after: $0, in: check, recorder) } ?? seen.findings
         // The wording of a gateway's page says nothing about the server.
         check = recorder.add(check, (seen.suspect == nil ? seen.warnings : []) + findings)
@@ -63,6 +71,19 @@ struct TestContext: Sendable {
     func skip(_ name: String, _ operationID: String? = nil, because reason: String) {
         let check = Check(name: name, scenario: scenario, operationID: operationID, outcome: .skipped(reason: reason))
         progress(recorder.add(check, []))
+    }
+
+    /// A deprecated path that the server does not have is one skipped check, in place of all the checks of that path.
+    private func skipsAbsentDeprecatedPath(_ operationID: String?) -> Bool {
+        guard let operationID, recorder.state.withLock({ $0.routes.contains(operationID) }),
+            let operation = document.operation(id: operationID), operation.isDeprecated
+        else { return false }
+        if recorder.state.withLock({ $0.routes.reportedAsOptional.insert(operationID).inserted }) {
+            skip(
+                "\(operation.method) \(operation.pathTemplate) is served", operationID,
+                because: SkipReason.deprecatedPath)
+        }
+        return true
     }
 
     /// Returns the findings of a check that threw `error`. If a gateway interfered, that is reported instead of the
@@ -81,9 +102,9 @@ struct TestContext: Sendable {
             default: .init(expected: "no error", found: "\(error)")
             }
         let last = (error as? Mismatch)?.source ?? recorder.last
-        // A known deviation in the same response must not excuse the failed expectation.
+        // What is excused must not hide the failed expectation, even if it has caused it.
         let index = findings.lastIndex {
-            $0.exchange == last?.exchange && !recorder.isKnownDeviation($0, in: check.fullName)
+            $0.exchange == last?.exchange && $0.isCause(of: expectation) && !recorder.isExcused($0, in: check)
         }
         if let index {
             findings[index].absorb(expectation)
@@ -101,6 +122,9 @@ struct TestContext: Sendable {
     /// An address on the server's own machine at which nothing can listen.
     static let deadAddress = "127.0.0.1:0"
     static let deadURL = "http://\(deadAddress)"
+    /// The mock does not warn of a failed webhook whose path has this.
+    static let webhookMark = "scheduler0-contract-suite"
+    static let deadWebhook = "\(deadURL)/\(webhookMark)"
 
     /// Returns a name that no row of this run or an earlier one has, such as `jobs-19b2c3d4e5f-4f2a91c0`.
     func unique(_ prefix: String? = nil) -> String {

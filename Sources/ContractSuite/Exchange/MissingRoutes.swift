@@ -6,6 +6,8 @@ struct MissingRoutes: Sendable {
     /// Maps each missing operation's ID to the first exchange that showed it to be missing.
     private var missing: [String: RecordedExchange] = [:]
     private var served: Set<String> = []
+    /// The deprecated operations whose absence a skipped check has reported.
+    var reportedAsOptional: Set<String> = []
 
     func contains(_ operationID: String) -> Bool { missing[operationID] != nil }
 
@@ -13,21 +15,17 @@ struct MissingRoutes: Sendable {
     mutating func note(_ exchange: RecordedExchange, of operationID: String) -> Bool {
         guard exchange.method != "HEAD" else { return exchange.status == 404 && contains(operationID) }
         if let status = exchange.status, status < 300 { served.insert(operationID) }
-        let body = exchange.responseBody.bytes
-        let isUnrouted =
-            exchange.status == 404 && body.starts(with: "404 page not found".utf8)
-            || exchange.status == 405 && body.isEmpty
-        guard isUnrouted, !served.contains(operationID) else { return false }
+        guard exchange.isUnrouted, !served.contains(operationID) else { return false }
         missing[operationID] = missing[operationID] ?? exchange
         return true
     }
 
-    /// Adds one finding for all the missing routes, and a note that lists them.
+    /// Adds one finding for all the missing routes, and a note that lists them. A deprecated path is optional.
     func add(to report: inout Report, document: OpenAPIDocument) {
-        let operations = document.operations.filter { contains($0.id) }
+        let operations = document.operations.filter { contains($0.id) && !$0.isDeprecated }
         guard !operations.isEmpty else { return }
         var finding = Finding(
-            .response, cause: "missing route",
+            .response, cause: Finding.missingRouteCause,
             message: "no route for \(operations.count) of the documented operations: probably an older version",
             advice: "upgrade the server or fix the gateway's routes, or accept this with --baseline",
             severity: .violation)

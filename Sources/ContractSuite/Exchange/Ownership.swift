@@ -6,7 +6,7 @@ import WireJSON
 /// Checks what no schema can express: that a response has the requested row, and only rows of the requested account.
 enum Ownership {
     static func violation(
-        of exchange: RecordedExchange, _ operation: Operation, _ answer: JSON?
+        of exchange: RecordedExchange, _ operation: Operation, _ answer: JSON?, _ known: RowGuard.Memory
     ) -> Finding.Expectation? {
         guard let status = exchange.status, status < 300, let data = answer?["data"] else { return nil }
         let asked = operation.hasIntegerID ? pathID(exchange.path, operation) : nil
@@ -18,7 +18,11 @@ enum Ownership {
         let isAboutAccount = operation.pathTemplate.hasPrefix("/accounts/{id}")
         guard isAboutAccount || operation.needsAccount else { return nil }
         guard let account = isAboutAccount ? asked : accountHeader(exchange) else { return nil }
-        guard let foreign = accounts(in: data, depth: 0).first(where: { $0 != account }) else { return nil }
+        let resource = String(operation.pathTemplate.dropFirst().prefix { $0 != "/" })
+        let collection = operation.pathTemplate.hasSuffix("/jobs") ? "jobs" : resource
+        guard let foreign = accounts(in: data, of: collection, known).first(where: { $0 != account }) else {
+            return nil
+        }
         return .init(expected: "rows of account \(account) only", found: "one of account \(foreign)", about: .ownRows)
     }
 
@@ -32,16 +36,21 @@ enum Ownership {
         exchange.requestHeaders["X-Account-ID"].flatMap { Int64($0) }
     }
 
-    private static func accounts(in value: JSON, depth: Int) -> [Int64] {
+    /// The accounts that a value names, and those in which the suite has created the rows that it names. A server that
+    /// labels another account's row with the caller's ID is therefore noticed too.
+    private static func accounts(in value: JSON, of collection: String, _ known: RowGuard.Memory, depth: Int = 0)
+        -> [Int64]
+    {
         guard depth < 5 else { return [] }
-        switch value {
-        case .object(let object):
-            return object.flatMap { member in
-                member.key == "accountId"
-                    ? [member.value.intValue].compactMap(\.self) : accounts(in: member.value, depth: depth + 1)
-            }
-        case .array(let elements): return elements.flatMap { accounts(in: $0, depth: depth + 1) }
-        default: return []
+        if let rows = value.arrayValue {
+            return rows.flatMap { accounts(in: $0, of: collection, known, depth: depth + 1) }
         }
+        guard let object = value.objectValue else { return [] }
+        let labels = ["accountId", "account_id"].compactMap { object[$0]?.intValue }
+        let references = RowID.references + (collection == "accounts" ? [] : [("id", collection)])
+        let owners = references.compactMap { field, collection in
+            object[field]?.intValue.flatMap { known.account(of: RowID(collection: collection, id: $0)) }
+        }
+        return labels + owners + object.flatMap { accounts(in: $0.value, of: $0.key, known, depth: depth + 1) }
     }
 }

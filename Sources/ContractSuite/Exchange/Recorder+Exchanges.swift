@@ -6,12 +6,6 @@ import Scheduler0Client
 import Synchronization
 import WireJSON
 
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
-
 extension Recorder {
     func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
         try await exchange(request, timeout: timeout, isDocumented: true)
@@ -58,6 +52,19 @@ extension Recorder {
         let permitted = try await RowGuard(recorder: self, timeout: timeout).permit(request)
         try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
         return try await transmit(permitted, timeout)
+    }
+
+    /// Sends a request that may end the node. It returns nil if the node no longer responds, which is no finding.
+    func lastExchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse?
+    {
+        let permitted = try await RowGuard(recorder: self, timeout: timeout).permit(request)
+        try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
+        let started = ContinuousClock.now
+        guard let response = try? await transmit(permitted, timeout) else { return nil }
+        let exchange = recorded(request, response, took: .now - started)
+        if case .lostServer = GatewayFault(exchange) { return nil }
+        note(exchange, isDocumented: true)
+        return response
     }
 
     /// Every request leaves through here, so that no created row is missed.
@@ -146,6 +153,10 @@ extension Recorder {
             guard state.end == nil else { return .take }
             let step = state.pace.step(
                 after: fault, retryAfter: retryAfter, isRead: ["GET", "HEAD"].contains(exchange.method), at: .now)
+            // A gateway's 503 can be rate limiting, and a write can fail in the same way in every run.
+            if case .lostServer(let status) = fault, status != 503, exchange.method == "GET" {
+                state.report.outage = "the gateway could not reach the server for a while"
+            }
             switch step {
             case .again where !isRecorded: break
             case .again:
@@ -206,60 +217,6 @@ extension Recorder {
         state.withLock { state in
             state.report.exchangeCount += 1
             state.report.add(finding)
-        }
-    }
-
-    // MARK: - Responses
-
-    private func note(_ exchange: RecordedExchange, isDocumented: Bool) {
-        let checked = isDocumented ? checker.check(exchange) : CheckedExchange(operation: nil)
-        let json = isDocumented ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
-        let fault = RateLimit.fault(of: exchange)
-        state.withLock { state in
-            state.report.exchangeCount += 1
-            state.last = Recorded(exchange: exchange, operationID: checked.operation?.id, json: json)
-            if let operation = checked.operation, state.routes.note(exchange, of: operation.id) {
-                state.seen.skipReason = SkipReason.missingRoute
-                return
-            }
-            if let operation = checked.operation, let status = exchange.status {
-                state.report.coverage.record(operationID: operation.id, status: status, body: json)
-                state.report.coverage.record(checked.input, operationID: operation.id)
-                state.report.addUnchecked(in: checked)
-                if status == 403 { noteRefusal(exchange, operation, &state) }
-            }
-            let suspect = (fault ?? state.hiddenCache).map {
-                Finding(operationID: checked.operation?.id, exchange: exchange, fault: $0)
-            }
-            state.seen.suspect = state.seen.suspect ?? suspect
-            // A cached response may be stale or meant for another caller, so it says nothing about the server.
-            if exchange.method == "GET", let suspect, case .cached = suspect.fault { return }
-            if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
-            // The suite sends invalid requests on purpose, so only findings about responses count.
-            state.seen.findings += checked.responseFindings(exchange)
-            for expectation in [
-                checked.operation.flatMap { Ownership.violation(of: exchange, $0, json) },
-                Self.shown(state.secrets, in: exchange.responseBody.bytes),
-            ].compactMap(\.self) {
-                state.seen.findings.append(
-                    Finding(operationID: checked.operation?.id, exchange: exchange, expectation: expectation))
-            }
-        }
-    }
-
-    private func noteRefusal(_ exchange: RecordedExchange, _ operation: OpenAPIContract.Operation, _ state: inout State)
-    {
-        let key = exchange.requestHeaders["X-API-Key"]
-        guard let excused = state.excused, let scope = operation.scope, excused.scopes.contains(scope),
-            key == excused.key
-        else { return }
-        state.seen.missingScope = scope
-    }
-
-    private static func shown(_ secrets: [Secret], in body: [UInt8]) -> Finding.Expectation? {
-        let text = String(decoding: body, as: UTF8.self)
-        return secrets.first { strstr(text, $0.value) != nil }.map {
-            .init(expected: "no secret in the answer", found: $0.name, about: .secret($0.name))
         }
     }
 }

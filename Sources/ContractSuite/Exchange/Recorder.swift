@@ -27,6 +27,8 @@ final class Recorder: Transport {
         var missingScope: Scope?
         /// Why the check's outcome means nothing, whether it passes or fails.
         var skipReason: String?
+        /// Why the account gets no more answers from a model. A check that fails is then skipped.
+        var exhaustion: String?
         /// Whether a list request had to be repeated with `limit` and `offset`.
         var addedPaging = false
     }
@@ -34,6 +36,7 @@ final class Recorder: Transport {
     struct State {
         var report: Report
         var pace: Pace
+        var permissions: Permissions
         var last: Recorded?
         var seen = Seen()
         var secrets: [Secret] = []
@@ -47,6 +50,8 @@ final class Recorder: Transport {
         var end: String?
         /// Whether an async task has not ended in time, after which the suite waits for no other.
         var hasStalledTask = false
+        /// Whether the execution log has stayed empty, after which the suite waits for it only briefly.
+        var hasStalledLog = false
         var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()
@@ -97,7 +102,10 @@ final class Recorder: Transport {
         report.minimumCoverage = options.minimumCoverage
         report.baseline = options.baseline
         report.knownDeviations = ExpectedQuirks(options).deviations
-        state = Mutex(State(report: report, pace: Pace(rate: options.rate, maximumWait: options.maximumWait)))
+        let pace = Pace(rate: options.rate, maximumWait: options.maximumWait)
+        let permissions = Permissions(
+            runsJobs: options.runsJobs, mayHarm: options.mayHarm, staysInAccount: target.staysInAccount)
+        state = Mutex(State(report: report, pace: pace, permissions: permissions))
     }
 
     // MARK: - Checks
@@ -149,11 +157,9 @@ final class Recorder: Transport {
         }
     }
 
-    /// Whether a known deviation of the server explains this finding of the check `fullName`.
-    func isKnownDeviation(_ finding: Finding, in fullName: String) -> Bool {
-        var finding = finding
-        finding.checkName = fullName
-        return state.withLock { $0.report.knownDeviations }.contains { $0.explains(finding) }
+    /// Whether a known deviation or the baseline excuses this finding of a check.
+    func isExcused(_ finding: Finding, in check: Check) -> Bool {
+        state.withLock { $0.report.excuses(finding, in: FormerTitles.added(to: check)) }
     }
 
     /// For a check of the default page, which must not pass because the suite filled in the defaults.
@@ -169,6 +175,8 @@ final class Recorder: Transport {
 
     // MARK: - What is known of the server
 
+    var permissions: Permissions { state.withLock { $0.permissions } }
+
     /// From now on no response may contain `value`.
     func keepSecret(_ value: String, _ name: String) {
         guard value.utf8.count >= 8 else { return }
@@ -178,15 +186,13 @@ final class Recorder: Transport {
     /// From now on, a check that fails because `key` lacks one of these scopes is skipped.
     func excuse(_ scopes: Set<Scope>, of key: String) { state.withLock { $0.excused = (scopes, key) } }
 
-    /// Attributes all later failures to this cache, because a stale response could explain any of them.
+    /// Attributes to this cache the failure of every later check that reads, because a stale response could explain it.
     func suspect(_ cache: GatewayFault) { state.withLock { $0.hiddenCache = cache } }
 
     // MARK: - Report
 
     func add(_ check: Check, _ findings: [Finding]) -> Check {
-        var check = check
-        if !findings.isEmpty { check.formerNames = FormerTitles.names(of: check) }
-        return state.withLock { $0.report.add(check, findings) }
+        state.withLock { $0.report.add(FormerTitles.added(to: check), findings) }
     }
 
     /// Adds what was found outside any check.

@@ -1,7 +1,29 @@
 package import ContractReport
 
-/// The titles by which the baselines of releases up to 0.4.0 name checks that have since been renamed or split.
+/// The titles by which the baselines of earlier releases name checks that have since been renamed or split.
 package enum FormerTitles {
+    static func added(to check: Check) -> Check {
+        var check = check
+        check.formerNames = names(of: check)
+        check.splitFrom = origins[check.fullName, default: []].map { "\(check.scenario): \($0)" }
+        return check
+    }
+
+    /// Maps a check to those that had its expectations until 0.5.0, and that still exist without them.
+    private static let origins: [String: [String]] = [
+        "projects: a project keeps its createdBy": ["a project can be read back", "it can be read back"],
+        "projects: an update records who made it and when": [
+            "an update changes only a project's description", "its description changes, and nothing else",
+        ],
+        "ai-settings: the old path returns the same settings": [
+            "an update keeps omitted keys, and clears omitted models and the region"
+        ],
+        "prompts: the old path classifies alike": ["a request is allowed, a question is not"],
+        "backups: the progress shows a finished backup": [
+            "the operator can make a backup and read its task", "an admin key can make a backup and read its task",
+        ],
+    ]
+
     /// Returns the full names of the checks that this one replaces, wholly or in part.
     package static func names(of check: Check) -> [String] {
         let rows = [check.scenario, "*"].flatMap { successors[$0] ?? [:] }
@@ -144,6 +166,7 @@ package enum FormerTitles {
             "the pages of * make up the list": ["the pages of * have each row once", "a page of * can start *"],
             "* says which part it is": ["* returns its limit, offset and total"],
             "the client walks through all pages": ["the pages of projects have each project once"],
+            "*?orderBy=id%3BDROP%20TABLE%20jobs is refused": ["*?orderBy=id%3BSELECT%201 is refused"],
             "jobs of one project alone": ["jobs can be filtered by project"],
         ],
         "path-ids": [

@@ -2,16 +2,22 @@
 ///
 /// A scenario makes what it needs by itself, so that each can be run alone.
 struct Scenario: Sendable {
+    typealias Checks = @Sendable (TestContext) async throws(Stop) -> Void
+
     /// What `--only` selects by.
     let name: String
     /// One line for `--list`.
     let summary: String
-    let run: @Sendable (TestContext) async throws(Stop) -> Void
+    let run: Checks
 
-    init(_ name: String, _ summary: String, _ run: @escaping @Sendable (TestContext) async throws(Stop) -> Void) {
+    /// The checks whose requests can end the node. They come after all scenarios and the clean-up.
+    let finale: Checks?
+
+    init(_ name: String, _ summary: String, _ run: @escaping Checks, finale: Checks? = nil) {
         self.name = name
         self.summary = summary
         self.run = run
+        self.finale = finale
     }
 }
 

@@ -15,16 +15,23 @@ struct Session: Sendable {
         _ work: (ServerCheck, Scheduler0) async throws(CouldNotRun) -> Value
     ) async throws(CouldNotRun) -> Value {
         let server = ServerCheck(target: recorder.target, recorder: recorder, options: options)
-        let removal = RowRemoval(recorder: recorder, timeout: options.timeout)
+
         do throws(CouldNotRun) {
             let value = try await work(server, server.client())
-            await removal.run(searchesLists: true)
-            recorder.addRest()
+            await cleanUp()
             return value
         } catch {
-            await removal.run(searchesLists: true)
+            await cleanUp()
             throw CouldNotRun(([error.description] + leftovers).joined(separator: "; "))
         }
+    }
+
+    /// Deletes every row that the run has created, unless that has been tried already.
+    func cleanUp() async {
+        guard !recorder.permissions.hasCleanedUp else { return }
+        await RowRemoval(recorder: recorder, timeout: options.timeout).run(searchesLists: true)
+        recorder.addRest()
+        recorder.state.withLock { $0.permissions.hasCleanedUp = true }
     }
 
     /// Runs one scenario and removes what it created, so that no scenario depends on another.

@@ -65,10 +65,26 @@ package struct Suite: Sendable {
                     "the baseline names checks that have since been split, and so accepts violations that it does not "
                         + "list; review them, and write it again with --write-baseline")
             }
+            report.isWhole = isWhole
             if isWhole { report.noteWhatIsGone() }
             report.whyRunsAreUnchecked = RunScenario.whyUnchecked(in: report)
         }
+        if let reasons = Self.whyNothingWasChecked(in: recorder.report) {
+            throw CouldNotRun((["nothing was checked"] + reasons + leftovers).joined(separator: "; "))
+        }
         return recorder.report
+    }
+
+    /// The reasons for which every check was skipped, or nil if the report has a result.
+    private static func whyNothingWasChecked(in report: Report) -> [String]? {
+        guard !report.hasFailed, !report.isInterrupted else { return nil }
+        var reasons: [String] = []
+        for check in report.checks where check.scenario != "setup" {
+            guard check.progress == .notRun, case .skipped(let reason) = check.outcome else { return nil }
+            let line = "\(check.scenario) was skipped (\(reason))"
+            if !reasons.contains(line) { reasons.append(line) }
+        }
+        return reasons
     }
 
     /// Starts each note about something that could not be cleaned up.
@@ -84,24 +100,15 @@ package struct Suite: Sendable {
         _ scenarios: [Scenario], _ session: Session, _ server: ServerCheck, _ client: Scheduler0
     ) async throws(CouldNotRun) -> Bool {
         let isAdmin = try await server.isAdmin(client)
-        let setup = AccountSetup(
-            target: target, recorder: session.recorder, options: options, mayHarm: await server.mayHarm(client))
+        let isMock = await MockProof(client: client, recorder: session.recorder, timeout: options.timeout).holds()
+        session.recorder.state.withLock { $0.permissions.isMock = isMock }
+        let setup = AccountSetup(target: target, recorder: session.recorder, options: options)
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else {
             session.skip(scenarios, because: "the setup failed")
+            if !Task.isCancelled { session.recorder.change { $0.endEarly(because: "the setup failed") } }
             return false
         }
-        var quirks = ExpectedQuirks(options)
-        await quirks.verify(for: scenarios, session, callers)
-        var isWhole = options.isWhole
-        for (index, scenario) in scenarios.enumerated() {
-            let goesOn = await session.runScenario(scenario.name, callers) { (try? await scenario.run($0)) != nil }
-            guard goesOn else {
-                session.skip(scenarios[index...], because: "the run ended early")
-                isWhole = false
-                break
-            }
-        }
-        session.recorder.change { $0.notes += quirks.notes(on: $0) }
+        let isWhole = await session.run(scenarios, callers) && options.isWhole
         try conclude(session.recorder, callers, isWhole: isWhole)
         return isWhole
     }
@@ -136,8 +143,12 @@ package struct Suite: Sendable {
         let end = recorder.end
         if let end, recorder.report.counts.passed == 0 { throw CouldNotRun("\(target.baseURL): \(end)") }
         let interval = recorder.interval
+        let permissions = recorder.permissions
         recorder.change { report in
-            if let end { report.notes.append("\(end): not all scenarios ran") }
+            if let end {
+                report.notes.append("\(end): not all scenarios ran")
+                report.endEarly(because: end)
+            }
             if interval > .zero, options.rate == nil {
                 report.notes.append(
                     "rate-limited: the run slowed to \(Int(.seconds(1) / interval)) requests per second"
@@ -148,7 +159,7 @@ package struct Suite: Sendable {
                 report.notes.append(
                     "\(known) of the violations match known deviations of the real server; see --profile server")
             }
-            UnseenResponses.explain(&report, document: document, callers: callers, isWhole: isWhole)
+            UnseenResponses.explain(&report, document: document, callers: callers, permissions, isWhole: isWhole)
         }
     }
 }

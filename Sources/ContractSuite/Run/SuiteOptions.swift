@@ -12,8 +12,10 @@ package struct SuiteOptions: Sendable {
     package var except: [String] = []
     /// Ends after the first check that fails.
     package var failsFast = false
-    /// The longest wait for a response, for an async task, or for a run that is due.
+    /// The longest wait for a response, or for a run that is due.
     package var timeout = Duration.seconds(60)
+    /// An async task gets this long even if `timeout` is shorter.
+    package var minimumTaskWait = Duration.seconds(60)
     /// Receives the webhooks of the scenario `webhooks`, which is skipped without it.
     package var inbox: WebhookInbox?
     /// The maximum number of requests per second, or nil for no limit.
@@ -26,9 +28,12 @@ package struct SuiteOptions: Sendable {
     package var baseline: Baseline?
     /// With `server`, the real server's known deviations are listed but do not fail the run.
     package var profile = Profile.documented
-    /// Whether to run checks that would harm a production cluster: rotating secrets, restoring backups, removing nodes
-    /// and exhausting quotas. With nil, they run only if the API under test is proven to be this mock.
-    package var mayHarm: Bool?
+    /// Whether the run may spend executions in the user's account.
+    package var runsJobs = false
+    /// Whether the cluster can be thrown away. ``Permissions`` says what that allows.
+    package var mayHarm = false
+    /// Is called before each scenario, with a line such as `scenario 3 of 39: routing`.
+    package var announce: @Sendable (String) -> Void = { _ in }
     /// The longest to wait for a server that keeps rejecting a request with `Retry-After`.
     package var maximumWait = Duration.seconds(15)
     package var userAgent = "scheduler0-mock"
@@ -44,4 +49,6 @@ package struct SuiteOptions: Sendable {
 
     /// Whether every scenario is selected. Only such a run can tell that a response or a violation never occurs.
     var isWhole: Bool { only.isEmpty && except.isEmpty }
+
+    var taskTimeout: Duration { max(timeout, minimumTaskWait) }
 }

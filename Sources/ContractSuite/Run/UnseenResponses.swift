@@ -5,15 +5,19 @@ import WireJSON
 
 /// Why a documented response was not seen.
 enum UnseenResponses {
-    static func explain(_ report: inout Report, document: OpenAPIDocument, callers: Callers, isWhole: Bool) {
+    static func explain(
+        _ report: inout Report, document: OpenAPIDocument, callers: Callers, _ permissions: Permissions, isWhole: Bool
+    ) {
         let skipped = skipReasons(report)
         report.coverage.provocable = []
         for operation in document.operations {
             for response in operation.responses {
                 let pair = Coverage.Pair(operationID: operation.id, status: response.status)
-                if !response.isOfTheCluster { report.coverage.provocable?.insert(pair) }
+                // A 403 needs a key of the suite, and those are deleted before a request that can end the node.
+                let needsDeletedKey = skipped[operation.id] == SkipReason.endsNode && response.status == .exact(403)
+                if !response.isOfTheCluster, !needsDeletedKey { report.coverage.provocable?.insert(pair) }
                 report.coverage.reasons[pair] = reason(
-                    operation, response, callers, isWhole: isWhole, skipped[operation.id])
+                    operation, response, callers, permissions, isWhole: isWhole, skipped[operation.id])
             }
         }
         report.notes.append(provocable(report.coverage))
@@ -35,7 +39,8 @@ enum UnseenResponses {
     }
 
     private static func reason(
-        _ operation: Operation, _ response: Response, _ callers: Callers, isWhole: Bool, _ skipped: String?
+        _ operation: Operation, _ response: Response, _ callers: Callers, _ permissions: Permissions, isWhole: Bool,
+        _ skipped: String?
     ) -> String {
         switch response.extensions["x-provoked-by"]?.stringValue {
         case "cluster": return "needs a cluster state that this run cannot cause"
@@ -53,14 +58,16 @@ enum UnseenResponses {
         // The response may be one that only a caller with more rights can trigger.
         if callers.admin == nil { return SkipReason.noAdmin }
         if callers.login == nil { return SkipReason.noLogin }
-        return callers.mayHarm ? "no request of this suite provokes it" : SkipReason.harmful
+        return permissions.objection(to: .cluster) ?? "no request of this suite provokes it"
     }
 
     /// Maps an operation's ID to the reason why one of its checks was skipped.
     private static func skipReasons(_ report: Report) -> [String: String] {
         var reasons: [String: String] = [:]
         for check in report.checks {
-            if case .skipped(let reason) = check.outcome, let id = check.operationID { reasons[id] = reason }
+            if case .skipped(let reason) = check.outcome, let id = check.operationID {
+                reasons[id] = reasons[id] ?? reason
+            }
         }
         return reasons
     }

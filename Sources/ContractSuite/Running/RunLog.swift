@@ -6,7 +6,7 @@ import Scheduler0Client
 struct RunLog: Sendable {
     private var rows: [Execution] = []
     /// The request that read the log, as evidence.
-    private var source: Recorder.Recorded?
+    private(set) var source: Recorder.Recorded?
 
     /// A timeline's jobs write far fewer rows.
     private static let maximumRows = 1_000
@@ -25,11 +25,19 @@ struct RunLog: Sendable {
     /// The job's successes and failures. A row in state 0 is only a plan.
     func attempts(of job: Job) -> [Execution] { rows.filter { $0.jobID == job.id && $0.state != .scheduled } }
 
-    /// The number of the job's runs. Delivery is at least once, so the attempts of one run count once.
-    func runCount(of job: Job) -> Int {
-        let attempts = attempts(of: job)
-        return min(Set(attempts.map(\.uniqueID)).count, Set(attempts.map(\.lastExecutionDatetime?.instant)).count)
+    /// Whether no job has run.
+    var isEmpty: Bool { rows.allSatisfy { $0.state == .scheduled } }
+
+    /// When each of the job's runs was logged, in order. Delivery is at least once, so the attempts of a run count once.
+    func runDates(of job: Job) -> [Instant] {
+        // The real server leaves the run's date unset, and only counts `executionVersion` up.
+        let runs = Dictionary(grouping: attempts(of: job)) { row in
+            row.lastExecutionDatetime?.instant.flatMap { $0 > .epoch ? $0.milliseconds : nil } ?? row.executionVersion
+        }
+        return runs.values.map { $0.compactMap(\.dateCreated?.instant).min() ?? .epoch }.sorted()
     }
+
+    func runCount(of job: Job) -> Int { runDates(of: job).count }
 
     func mismatch(_ expected: String, found: String) -> Mismatch {
         Mismatch(expected: expected, found: found, source: source)

@@ -2,17 +2,22 @@ import CivilTime
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
+import WireJSON
 
 /// Checks in the execution log that jobs run when they should, and only then. A failed run counts as a run.
 struct RunScenario: Sendable {
-    private let test: TestContext
+    private let timeline: Timeline
     private let jobs: [RunJobs: [Job]]
     private let log: RunLog
+    private var test: TestContext { timeline.test }
 
     static let scenario = Scenario("runs", "jobs run when they are due, and only then") { test async throws(Stop) in
         let runs = try await test.check("jobs that are due run", "listExecutions") { try await RunScenario(test) }
         try await runs?.checkWhatMustRun()
         try await runs?.checkWhatMustNotRun()
+        try await runs?.checkSpecs()
+        try await runs?.checkIdentity()
     }
 
     /// Why the report says nothing about running, or nil if it does.
@@ -25,10 +30,11 @@ struct RunScenario: Sendable {
 
     /// Creates the jobs and waits for their runs.
     private init(_ home: TestContext) async throws {
+        if home.isCached { throw home.skipped(because: SkipReason.cached) }
         let test = try await Timeline.context(home, executions: RunJobs.maximumRuns)
         let executor = try await test.client.createExecutor(
             ExecutorCreate(
-                name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadURL,
+                name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadWebhook,
                 webhookMethod: "POST"))
         let (timeline, jobs) = try await Timeline.begin(test) {
             try await RunJobs.create(on: $0, executor: executor.id)
@@ -36,15 +42,17 @@ struct RunScenario: Sendable {
         func isComplete(_ log: RunLog) -> Bool {
             jobs.allSatisfy { kind, jobs in jobs.allSatisfy { log.runCount(of: $0) >= kind.awaitedRuns } }
         }
-        let deadline = timeline.deadline(after: RunJobs.witnessSecond)
-        let log = try await test.poll(deadline: deadline, { try await RunLog(of: timeline) }, until: isComplete)
+        let due = timeline.localTime(of: RunJobs.witnessSecond)
+        let log = try await test.pollLog(
+            due: due, { try await RunLog(of: timeline) }, isEmpty: \.isEmpty, until: isComplete)
+        if test.isCached { throw log.mismatch("the current execution log", found: "a cached one") }
         if !isComplete(log) { try await timeline.requireClock(past: RunJobs.witnessSecond) }
         guard jobs.contains(where: { $0.key.awaitedRuns > 0 && $0.value.contains { log.runCount(of: $0) > 0 } }) else {
             throw log.mismatch(
                 "runs in the execution log",
                 found: "none \(test.timeoutText) after they were due (see --timeout, and the account's quota)")
         }
-        self.test = test
+        self.timeline = timeline
         self.jobs = jobs
         self.log = log
     }
@@ -54,9 +62,12 @@ struct RunScenario: Sendable {
             ("a job with a cron spec runs repeatedly", "the recurring job", [.cron]),
             ("a job with @every runs repeatedly", "the job with @every", [.interval]),
             ("a spec is read in the job's time zone", "the job in Asia/Kathmandu", [.zoned]),
+            ("a spec can name the day, the month and the weekday", "the job with today's date", [.dated]),
             ("a one-time job runs", "each one-time job", [.oneTime, .witness]),
             ("every job of a batch runs", "each job of the batch", [.batch]),
             ("a job still runs after an update", "the updated job", [.updated]),
+            ("a job runs after it was made active again", "the resumed job", [.resumed]),
+            ("a job runs until an endDate that an update has postponed", "the extended job", [.extended]),
         ]
         for rule in rules {
             try await test.check(rule.title, "listExecutions") {
@@ -75,7 +86,9 @@ struct RunScenario: Sendable {
 
     /// A zone, a batch or an update is not to blame if the same job does not run without it.
     private func requireWorkingBasis(of kind: RunJobs) throws {
-        let bases: [RunJobs: RunJobs] = [.zoned: .cron, .batch: .oneTime, .updated: .oneTime]
+        let bases: [RunJobs: RunJobs] = [
+            .zoned: .cron, .batch: .oneTime, .updated: .cron, .dated: .cron, .resumed: .updated, .extended: .cron,
+        ]
         guard let basis = bases[kind], all(basis).contains(where: { log.runCount(of: $0) < basis.awaitedRuns }) else {
             return
         }
@@ -84,11 +97,17 @@ struct RunScenario: Sendable {
 
     private func checkWhatMustNotRun() async throws(Stop) {
         try await expectAtMost(
-            1, "a one-time job runs only once", "one run of a one-time job", all(.oneTime, .batch, .updated))
+            1, "a one-time job runs only once", "one run of a one-time job", all(.oneTime, .batch))
         try await expectAtMost(0, "an inactive job does not run", "no run of the inactive job", all(.inactive))
         try await expectAtMost(0, "a job that was made inactive does not run", "no run after the update", all(.paused))
         try await expectAtMost(0, "a deleted job does not run", "no run of the deleted job", all(.deleted))
+        try await expectAtMost(
+            0, "the job of a deleted project does not run", "no run after the project's deletion",
+            all(.inDeletedProject))
         try await expectAtMost(2, "no job runs after its endDate", "at most the 2 runs up to endDate", all(.ending))
+        try await expectAtMost(
+            2, "no job runs after an endDate that an update has set", "at most the 2 runs up to the new endDate",
+            all(.shortened))
         try await test.check("no job runs before its startDate", "listExecutions") {
             for job in RunJobs.allCases.flatMap({ all($0) }) {
                 // The clocks of a cluster's nodes differ slightly.
@@ -100,13 +119,55 @@ struct RunScenario: Sendable {
                     "no run before startDate", found: "one of job \(job.id) at \(first), before \(start)")
             }
         }
+    }
+
+    private func checkSpecs() async throws(Stop) {
         try await expectAtMost(
             1, "a job runs only when its spec says so", "the one run that matches the spec", all(.sparse))
+        for (field, job) in zip(SpecField.allCases, all(.nearMisses)) {
+            try await expectAtMost(
+                1, "a spec's \(field.rawValue) counts", "no run after the start, since the spec does not match", [job])
+        }
+        try await expectAtMost(2, "a spec's step counts", "at most the 2 runs that match the step", all(.stepped))
+        try await expectAtMost(
+            1, "an interval's minutes and hours count", "one run within a minute", all(.longIntervals))
+        try await test.check("an interval is not shorter than it says", "listExecutions") {
+            for job in all(.interval) {
+                for (index, date) in log.runDates(of: job).enumerated()
+                where date < timeline.date(RunJobs.intervalSeconds * Int64(index)) - .milliseconds(500) {
+                    throw log.mismatch(
+                        "\(RunJobs.intervalSeconds) s between two runs",
+                        found: "run \(index + 1) of job \(job.id) at \(date), after a start at \(timeline.start)")
+                }
+            }
+        }
+    }
+
+    private func checkIdentity() async throws(Stop) {
+        try await test.check("a run is logged with a uniqueId", "listExecutions") {
+            // A missing field violates the schema.
+            guard
+                log.source?.json?["data"]?["executions"]?.arrayValue?.contains(where: { $0["uniqueId"] == "" }) == true
+            else { return }
+            // Up to 0.5.0 the schema had this rule, and baselines know it by that cause.
+            var finding = Finding(
+                .response, cause: "Execution/minLength of uniqueId", message: "a run is logged with an empty uniqueId",
+                severity: .violation)
+            finding.expectation = .init(expected: "a uniqueId", found: "", about: .value("uniqueId"))
+            finding.operationID = log.source?.operationID
+            finding.exchange = log.source?.exchange
+            test.recorder.state.withLock { [finding] in $0.seen.findings.append(finding) }
+        }
     }
 
     private func expectAtMost(_ limit: Int, _ title: String, _ expected: String, _ jobs: [Job]) async throws(Stop) {
         try await test.check(title, "listExecutions") {
-            if let job = jobs.first(where: { log.runCount(of: $0) > limit }) {
+            // After a long wait, the log can have the run that the real server adds after the timeline's end.
+            func extraRuns(of job: Job) -> Int {
+                let isLate = log.runDates(of: job).contains { $0 > timeline.date(Timeline.length) }
+                return limit == 1 && job.spec?.isEmpty == false && isLate ? 1 : 0
+            }
+            if let job = jobs.first(where: { log.runCount(of: $0) > limit + extraRuns(of: $0) }) {
                 throw log.mismatch(expected, found: "\(log.runCount(of: job)) for job \(job.id)")
             }
             try requireWitness()

@@ -12,14 +12,14 @@ struct Timeline: Sendable {
     /// When the server's clock reaches `start`, on this machine.
     private let localStart: ContinuousClock.Instant
 
-    /// No job runs later than this many seconds after `start`, so a killed run leaves nothing running.
+    /// Every job ends within this many seconds after `start`, so a killed run leaves nothing running.
     static let length: Int64 = 59
     /// How often jobs are created before the server counts as too slow.
     static let attempts: Int64 = 3
 
     /// Returns a context for the account in which jobs may run. It skips the current check if there is none.
     static func context(_ test: TestContext, executions: Int64) async throws -> TestContext {
-        guard test.callers.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+        guard test.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
         try test.requireTasks()
         guard let admin = test.callers.admin else { return test }
         guard let accounts = test.callers.accounts else {
@@ -42,13 +42,13 @@ struct Timeline: Sendable {
         Timeline, Jobs
     ) {
         try await requireMovingClock(test)
-        // The set-up needs up to 80 requests, which `--rate` may spread out.
-        var lead = Duration.seconds(2) + test.recorder.interval * 80
+        // The set-up needs up to 110 requests, which `--rate` may spread out.
+        var lead = Duration.seconds(2) + test.recorder.interval * 110
         for _ in 1...attempts {
             let began = ContinuousClock.now
             let (project, now) = try await datedProject(test)
-            // The set-up takes as long as about 30 such writes.
-            lead = max(lead, min((.now - began) * 30, .seconds(20)))
+            // The set-up takes as long as about 40 such writes.
+            lead = max(lead, min((.now - began) * 40, .seconds(20)))
             let start = Instant(seconds: (now + .milliseconds(Int64(lead / .milliseconds(1)))).secondsRoundedUp)
             let timeline = Timeline(
                 test: test, project: project, start: start, localStart: .now + .milliseconds((start - now).milliseconds)
@@ -97,9 +97,19 @@ struct Timeline: Sendable {
 
     func date(_ second: Int64) -> Instant { start + .seconds(second) }
 
+    /// When the server's clock reaches a second of the timeline, on this machine.
+    func localTime(of second: Int64) -> ContinuousClock.Instant { localStart + .seconds(second) }
+
+    /// Sends an update that every profile accepts.
+    func update(_ job: Job, _ change: (inout JobUpdate) -> Void) async throws {
+        var update = JobUpdate(modifiedBy: test.author, projectID: job.projectID)
+        change(&update)
+        _ = try await test.client.updateJob(job.id, update)
+    }
+
     /// The end of the wait for something that is due `second` seconds after the start.
     func deadline(after second: Int64) -> ContinuousClock.Instant {
-        localStart + .seconds(second) + test.options.timeout
+        localTime(of: second) + test.options.timeout
     }
 
     /// A job between two seconds of the timeline. Give it a spec that matches `first`, so that both profiles agree.

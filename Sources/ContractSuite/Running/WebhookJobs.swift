@@ -4,23 +4,40 @@ import WireJSON
 
 /// The executors of the scenario `webhooks`, and their jobs.
 ///
-/// All are one-time jobs, because both profiles call a failing webhook `retryMax + 1` times for those.
+/// The jobs whose retries are counted are one-time jobs, which both profiles call `retryMax + 1` times.
 enum WebhookJobs: String, CaseIterable, Sendable {
-    case post, put, updated, aggregating, failing
+    case post, put, updated, aggregating, failing, rejecting, recurring, recurringFailure
+    /// An update moves this job here from the executor `post`, and gives it other data and a retry.
+    case moved
+    case get, delete, invoked
 
-    /// The 14 jobs, and their 4 retries in case the server counts those.
-    static let maximumRuns: Int64 = 18
+    /// A gateway may drop a GET or DELETE that has a body, so only their method is checked. `invoked` has no job.
+    static let fullyChecked = allCases.filter { ![.get, .delete, .invoked].contains($0) }
+    /// The 17 one-time jobs and 5 retries, 6 runs of the recurring jobs, and 4 calls of `moved`.
+    static let maximumRuns: Int64 = 32
     /// When the last retry is due, with the real server's pause of 5 s. Read in source: server-behaviour 6.4.
     static let lastRetrySecond: Int64 = 12
+    static let recurringSeconds: [Int64] = [0, 3, 6]
+    static let query = "tenant=a%20b&v=2"
 
-    var method: String { self == .put ? "PUT" : "POST" }
+    var method: String {
+        switch self {
+        case .put, .updated: "PUT"
+        case .get: "GET"
+        case .delete: "DELETE"
+        default: "POST"
+        }
+    }
 
     /// The listener's response.
     var status: Int {
         switch self {
-        case .post, .updated, .aggregating: 200
         case .put: 204
-        case .failing: 500
+        case .updated: 202
+        case .aggregating: 201
+        case .rejecting: 404
+        case .failing, .recurringFailure, .moved: 500
+        default: 200
         }
     }
 
@@ -32,9 +49,14 @@ enum WebhookJobs: String, CaseIterable, Sendable {
             webhookMethod: method, webhookSecret: secret(test), payloadAggregation: self == .aggregating)
         guard self == .updated else { return try await test.client.createExecutor(request).id }
         request.webhookURL = TestContext.deadURL
+        request.webhookMethod = "POST"
         request.webhookSecret = "the first secret"
+        request.payloadAggregation = true
         let id = try await test.client.createExecutor(request).id
-        let common: JSONObject = ["name": .string(request.name), "type": "webhook_url", "modifiedBy": "changer"]
+        let common: JSONObject = [
+            "name": .string(request.name), "type": "webhook_url", "webhookMethod": .string(method),
+            "payloadAggregation": false, "modifiedBy": "changer",
+        ]
         // The second update leaves the secret out, which must keep it.
         for (field, value) in [("webhookSecret", secret(test) ?? ""), ("webhookUrl", inbox.url(of: self))] {
             let body = JSONObject(common.members + [(field, .string(value))])
@@ -51,15 +73,41 @@ enum WebhookJobs: String, CaseIterable, Sendable {
         case .put, .updated: [0, 0]
         case .aggregating: [0, 0, 0]
         case .failing: [0, 0, 1, 1, 2]
+        case .rejecting: [1]
+        case .recurring, .recurringFailure, .moved, .get, .delete: [0]
+        case .invoked: []
         }
     }
 
-    func requests(_ timeline: Timeline, executor: Int64) -> [JobCreate] {
+    /// Creates the jobs, and returns them as their webhooks should show them.
+    static func create(on timeline: Timeline, executors: [WebhookJobs: Int64]) async throws -> [WebhookJobs: [Job]] {
+        let batches = allCases.map { ($0, $0.requests(timeline, executor: executors[$0 == .moved ? .post : $0] ?? 0)) }
+        var jobs = try await timeline.create(batches.filter { !$0.1.isEmpty })
+        guard var moved = jobs[.moved]?.first else { return jobs }
+        moved.executorID = executors[.moved]
+        moved.data = "updated"
+        try await timeline.update(moved) { update in
+            update.executorID = moved.executorID
+            update.data = moved.data
+            update.retryMax = 1
+        }
+        jobs[.moved] = [moved]
+        return jobs
+    }
+
+    private func requests(_ timeline: Timeline, executor: Int64) -> [JobCreate] {
         retries.map { retryMax in
-            // The job with most retries is the witness. Its last comes after any that the others have too many.
-            var job = timeline.job(executor, from: retryMax == 2 ? 2 : 0)
+            var job =
+                switch self {
+                case .recurring, .recurringFailure: timeline.job(executor, at: Self.recurringSeconds)
+                case .moved: timeline.job(executor, spec: timeline.spec(at: [0]), to: 8)
+                // The job with most retries is the witness. Its last comes after any that the others have too many.
+                default: timeline.job(executor, from: retryMax == 2 ? 2 : 0)
+                }
             job.retryMax = retryMax
             job.data = "{\"note\": \"<ü> & \(timeline.test.unique())\"}"
+            // A long text that is not JSON, and that ends with white space.
+            if self == .put { job.data = String(repeating: "it's \"é\" 🙂\n", count: 150) }
             return job
         }
     }

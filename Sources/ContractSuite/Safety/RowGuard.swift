@@ -11,22 +11,35 @@ struct PermittedRequest {
     fileprivate init(_ request: TransportRequest) { self.request = request }
 }
 
-/// Keeps the suite from changing a row that it has not created.
+/// Keeps the suite from changing a row that it has not created, and from reaching further than the run's options allow.
 ///
 /// An ID in a response is only a claim. A write may name a row once the suite has read it and found its mark there.
 struct RowGuard {
     /// What the guard has read so far.
     struct Memory {
-        fileprivate var own: Set<RowID> = []
+        /// The suite's rows, as they were first read.
+        fileprivate var own: [RowID: JSON] = [:]
         /// The account in which each row was found to be the suite's.
         fileprivate var accounts: [RowID: String] = [:]
         /// For each account, the rows with ``RowID/unknown`` that were not found.
         fileprivate var unused: [String?: Set<RowID>] = [:]
 
+        /// The outputs of this run's backup tasks, which name the files.
+        fileprivate var backups: [String] = []
+        /// Whether a new row has stayed missing, after which the guard waits for no other.
+        fileprivate var hasWaitedInVain = false
+
+        func fields(of row: RowID) -> JSON? { own[row] }
+
+        /// The account of one of the suite's rows.
+        func account(of row: RowID) -> Int64? { own[row] == nil ? nil : accounts[row].flatMap { Int64($0) } }
+
+        func isBackup(_ file: String) -> Bool { backups.contains { $0.contains(": \(file)") } }
+
         func wasOwn(_ row: RowID) -> Bool { accounts[row] != nil }
 
         /// After a restore, the server can give the IDs of the lost rows to other people's.
-        mutating func noteRestore() { own = [] }
+        mutating func noteRestore() { own = [:] }
     }
 
     enum Verdict {
@@ -36,9 +49,18 @@ struct RowGuard {
     let recorder: Recorder
     let timeout: Duration
 
-    /// Throws, and ends the current check, if the request is a write that names a row which is not the suite's.
+    /// Throws, and ends the current check, if the request reaches too far or changes a row which is not the suite's.
     func permit(_ request: TransportRequest) async throws(TransportError) -> PermittedRequest {
-        guard !["GET", "HEAD", "OPTIONS"].contains(request.method) else { return PermittedRequest(request) }
+        if !request.isRead { try await requireOwnRows(in: request) }
+        let reach = await RequestReach(request, recorder, timeout: timeout).find()
+        if let reason = recorder.permissions.objection(to: reach) {
+            recorder.skipCheck(because: reason)
+            throw .unreachable(reason)
+        }
+        return PermittedRequest(request)
+    }
+
+    private func requireOwnRows(in request: TransportRequest) async throws(TransportError) {
         let account = request.headers["X-Account-ID"]
         var rows = RowID.named(by: request)
         // The suite may add rows to the account that the user gave, and it starts cluster tasks in account 1.
@@ -55,25 +77,29 @@ struct RowGuard {
                 throw Task.isCancelled ? .cancelled : refusal(of: row, verdict)
             }
         }
-        return PermittedRequest(request)
     }
 
     /// Reads the rows that a response presents as new, so that a wrong ID is reported with the response that gave it.
     func confirmRows(createdBy request: TransportRequest, _ response: TransportResponse) async throws(TransportError) {
         guard request.method == "POST" || request.url.contains("/async-tasks/") else { return }
-        for row in RowID.created(by: request, RawResponse(response)) {
-            let verdict = await verdict(on: row, in: request.headers["X-Account-ID"])
+        let response = RawResponse(response)
+        if response.data["service"] == "backup-database", let output = response.data["output"]?.stringValue {
+            recorder.state.withLock { $0.guarded.backups.append(output) }
+        }
+        for row in RowID.created(by: request, response) {
+            let verdict = await verdict(on: row, in: request.headers["X-Account-ID"], isNew: true)
             // Rows that cannot be read now are read before their first change.
             if verdict == .unreadable { return }
             if verdict != .own { throw refusal(of: row, verdict) }
         }
     }
 
-    func verdict(on row: RowID, in account: String?) async -> Verdict {
-        let (isKnown, home) = recorder.state.withLock { ($0.guarded.own.contains(row), $0.guarded.accounts[row]) }
+    func verdict(on row: RowID, in account: String?, isNew: Bool = false) async -> Verdict {
+        let (isKnown, home) = recorder.state.withLock { ($0.guarded.own[row] != nil, $0.guarded.accounts[row]) }
         if isKnown { return .own }
         let reader = reader(of: row, in: home ?? account)
-        let reading = await reader.read(row)
+        var reading = await reader.read(row)
+        if isNew, case .missing = reading { reading = await awaitNewRow(row, reader) }
         if case .row(let fields) = reading { return await verdict(on: row, fields, reader) }
         // A server whose GET of one row is broken may still list it.
         if row.collection != "accounts", recorder.end == nil {
@@ -86,15 +112,42 @@ struct RowGuard {
         return .unreadable
     }
 
+    /// Reads a missing row again for about three seconds, because a follower gets a write later than its leader.
+    private func awaitNewRow(_ row: RowID, _ reader: RowReader) async -> RowReader.Reading {
+        if recorder.state.withLock({ $0.guarded.hasWaitedInVain }) { return .missing }
+        let began = ContinuousClock.now
+        for pause in [25, 50, 100, 200, 400, 800, 1_600] {
+            try? await Task.sleep(for: .milliseconds(pause))
+            guard case .row(let fields) = await reader.read(row) else { continue }
+            let delay = Int((ContinuousClock.now - began) / .milliseconds(1))
+            var finding = Finding(
+                .response, cause: "a new row is readable only after a delay",
+                message: "the new \(row) could be read only after a delay of about \(delay) ms",
+                advice: "a follower may be serving the reads: give the leader's address as --base-url",
+                severity: .violation)
+            finding.exchange = recorder.last?.exchange
+            recorder.change { [finding] in $0.add(finding) }
+            return .row(fields)
+        }
+        recorder.state.withLock { $0.guarded.hasWaitedInVain = true }
+        return .missing
+    }
+
+    /// Whether a row has the author or the name that any run gives its rows. The real server stores no author of a project.
+    static func isOfAnyRun(author: String?, name: String?) -> Bool {
+        if let author, !author.isEmpty { return author.hasPrefix(Recorder.anyAuthor) }
+        return name?.wholeMatch(of: /[a-z-]+-[0-9a-f]{11}-[0-9a-f]{1,8}/) != nil
+    }
+
     /// Whether a row has this run's mark in a field that the suite sets when it creates the row.
     func isMarked(_ fields: JSON) -> Bool {
-        ["name", "createdBy"].contains { fields[$0]?.stringValue?.contains(recorder.runMark) == true }
+        ["name", "description", "createdBy"].contains { fields[$0]?.stringValue?.contains(recorder.runMark) == true }
     }
 
     private func verdict(on row: RowID, _ fields: JSON, _ reader: RowReader) async -> Verdict {
         guard await isOwn(row, fields, reader) else { return .foreign }
         recorder.state.withLock { state in
-            state.guarded.own.insert(row)
+            state.guarded.own[row] = fields
             state.guarded.accounts[row] = reader.account
         }
         return .own
@@ -112,7 +165,7 @@ struct RowGuard {
         if isMarked(fields) { return true }
         let author = fields["createdBy"]?.stringValue ?? ""
         // A run that was killed leaves rows, which a later one may remove from the suite's own accounts.
-        if author.hasPrefix(Recorder.anyAuthor), !recorder.target.staysInAccount {
+        if Self.isOfAnyRun(author: author, name: fields["name"]?.stringValue), !recorder.target.staysInAccount {
             return await isInOwn("accounts", "accountId")
         }
         // Jobs and credentials have no name, so without `createdBy` they cannot carry the mark.

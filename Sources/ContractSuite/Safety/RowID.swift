@@ -18,7 +18,7 @@ struct RowID: Hashable, Sendable, CustomStringConvertible {
         "accounts": "accounts", "credentials": "credentials", "projects": "projects", "executors": "executors",
         "local-executors": "executors", "jobs": "jobs",
     ]
-    private static let references = [("projectId", "projects"), ("executorId", "executors"), ("jobId", "jobs")]
+    static let references = [("projectId", "projects"), ("executorId", "executors"), ("jobId", "jobs")]
 
     /// The rows that a request names in its path and its body.
     static func named(by request: TransportRequest) -> [RowID] {
@@ -41,12 +41,15 @@ struct RowID: Hashable, Sendable, CustomStringConvertible {
         return rows
     }
 
-    /// The rows that a response presents as new: that of a 201, or the jobs in the output of a task.
+    /// The rows that a response presents as new: that of a 201, a schedule's project, or the jobs of a task.
     static func created(by request: TransportRequest, _ response: RawResponse) -> [RowID] {
         guard let resource = segments(of: request).first else { return [] }
         if resource == "async-tasks", let output = response.data["output"]?.stringValue {
             let jobs = (try? JSON.parse(output))?.arrayValue ?? []
             return jobs.compactMap(CreatedRows.id).map { RowID(collection: "jobs", id: $0) }
+        }
+        if response.data["projectCreated"] == true, let id = CreatedRows.id(of: response.data.field("project")) {
+            return [RowID(collection: "projects", id: id)]
         }
         guard request.method == "POST", (200..<300).contains(response.status), segments(of: request).count == 1,
             let collection = collectionByPath[resource], let id = CreatedRows.id(of: response.data)
@@ -55,7 +58,7 @@ struct RowID: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// The segments of the path after `/api/v1`.
-    private static func segments(of request: TransportRequest) -> [Substring] {
+    static func segments(of request: TransportRequest) -> [Substring] {
         let path = URLParts(request.url).path
         guard let prefix = path.ranges(of: "/api/v1/").last else { return [] }
         return path[prefix.upperBound...].split(separator: "/")

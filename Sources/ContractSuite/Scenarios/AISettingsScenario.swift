@@ -22,6 +22,10 @@ enum AISettingsScenario {
         for (path, title) in [("/ai/settings", "new"), ("/account/ai-settings", "old")] {
             try await settings(path, title, test)
         }
+        try await test.check("the old path returns the same settings", "getAccountAISettings") {
+            try await test.expectEqual(
+                client.getAccountAISettings(), client.getAISettings(), "the same at the old path:")
+        }
         try await typed(test)
         // A key cannot be removed, and the checks above need a provider without one.
         guard let other = test.callers.other else { return }
@@ -79,7 +83,7 @@ enum AISettingsScenario {
             try test.expectEqual(read.openAIAPIKey, "•", "the key, still there:")
             try test.expectEqual(read.bedrockRegion, "eu-central-1", "bedrock_region")
             try test.expectEqual(read.activeModels.first?.provider, "platform", "the first provider:")
-            try test.expectEqual(try await client.getAccountAISettings(), read, "the same at the old path:")
+
             _ = try await client.updateAISettings(AISettingsUpdate())
             let cleared = try await client.getAISettings()
             try test.expectEqual(cleared.activeModels, [], "active_models")

@@ -13,7 +13,7 @@ enum AccountScenario {
         guard let accounts = test.callers.accounts else {
             return test.skip("accounts are made, read and changed", because: SkipReason.noOwnAccount)
         }
-        let isNew = test.callers.mayHarm || !accounts.areFromBefore
+        let isNew = test.permissions.allow(.cluster) || !accounts.areFromBefore
         guard let id = try await account(isNew, accounts, test) else { return }
         let name = SuiteAccounts.Purpose.balances.name
         try await test.check("an account can be read back", "getAccount") {

@@ -7,13 +7,7 @@ import WireJSON
 enum AuthenticationScenario {
     static let scenario = Scenario("authentication", "401 for every operation, and for every way to fail") {
         test async throws(Stop) in
-        for operation in test.refusableOperations where operation.documents(401) {
-            try await test.check("\(operation.id) needs a credential", operation.id) {
-                let answer = try await test.raw(
-                    operation.method, operation.path(), operation.invalidBody, as: .nobody)
-                try test.expect(answer, status: 401, "unauthorized")
-            }
-        }
+        try await needCredentials(test.refusableOperations.filter { !$0.endsNode }, test)
         for (name, headers) in wrongCredentials(test) {
             try await test.check("\(name) is refused", "listProjects") {
                 let answer = try await test.raw("GET", "/projects", as: .headers(headers))
@@ -26,6 +20,18 @@ enum AuthenticationScenario {
         }
         try await lostCredentials(test)
         try await operatorLogin(test)
+    } finale: { test async throws(Stop) in
+        try await needCredentials(test.refusableOperations.filter(\.endsNode), test)
+    }
+
+    private static func needCredentials(_ operations: [Operation], _ test: TestContext) async throws(Stop) {
+        for operation in operations where operation.documents(401) {
+            try await test.check("\(operation.id) needs a credential", operation.id) {
+                let response = try await test.raw(
+                    operation.method, operation.path(), operation.invalidBody, as: .nobody)
+                try test.expect(response, status: 401, "unauthorized")
+            }
+        }
     }
 
     private static func wrongCredentials(_ test: TestContext) -> [(String, [HeaderField])] {

@@ -12,7 +12,7 @@ enum BatchScenario {
         else {
             return
         }
-        try await test.check("100 jobs are made, in the order given", "createJobs") {
+        let hundred: Void? = try await test.check("100 jobs are made, in the order given", "createJobs") {
             let asked = (0..<100).map { fixture.job(data: "number \($0)") }
             let made = try await test.made(by: client, asked)
             try test.expectEqual(made.map(\.data), asked.map(\.data), "the jobs in their order:")
@@ -21,6 +21,12 @@ enum BatchScenario {
                 .init(limit: 100, orderBy: .id, direction: .ascending), projectID: fixture.project)
             try test.expectEqual(listed.total, 100, "jobs in the project:")
             try test.expectEqual(listed.items.map(\.data), asked.map(\.data), "the jobs that were written:")
+        }
+        if hundred != nil {
+            try await test.check("a pull returns more jobs than a page has", "pullLocalExecutorJobs") {
+                _ = try await test.made(by: client, [fixture.job()])
+                try test.expectEqual(await client.pullLocalExecutorJobs(fixture.executor).count, 101, "pulled jobs:")
+            }
         }
         for (title, jobs, word) in [
             ("no job", [], "0"), ("101 jobs", (0..<101).map { _ in fixture.job() }, "101"),
@@ -57,6 +63,11 @@ enum BatchScenario {
             try await test.refused(404, "task") { () throws(Scheduler0Error) in
                 try await other.client.getAsyncTask(requestID)
             }
+        }
+        try await test.check("deleting a project deletes more jobs than a page has", "deleteProject") {
+            try await client.deleteProject(fixture.project, deletedBy: test.author)
+            let newest = try await client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending)).items
+            try test.expectEqual(newest.count { $0.projectID == fixture.project }, 0, "jobs of the project:")
         }
     }
 }

@@ -8,15 +8,15 @@ import WireJSON
 enum BodyScenario {
     static let scenario = Scenario("bodies", "missing, malformed and wrongly typed request bodies") {
         test async throws(Stop) in
-        if !test.callers.ownsHome { await keepAISettings(test) }
+
         for operation in test.document.operations {
             guard let body = operation.requestBody else { continue }
             guard operation.scope != .admin || test.callers.admin != nil else {
                 test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.noAdmin)
                 continue
             }
-            guard mayTry(operation, test) else {
-                test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.harmful)
+            if operation.isHarmful, let reason = test.permissions.objection(to: .cluster) {
+                test.skip("\(operation.id) with a broken body", operation.id, because: reason)
                 continue
             }
             guard test.callers.ownsHome || !operation.pathTemplate.hasPrefix("/accounts/") else {
@@ -44,34 +44,19 @@ enum BodyScenario {
                 }
             }
         }
+        try await aiSettings(test)
         try await syntax(test)
     }
 
-    /// AI settings have no ID, so a broken body cannot be sent to others than the user's. If the server accepts one,
-    /// it clears the models and the region, which this puts back.
-    private static func keepAISettings(_ test: TestContext) async {
-        let reader = RowReader(
-            recorder: test.recorder, account: String(test.home.account), timeout: test.options.timeout)
+    /// AI settings have no ID, so the guard withholds the bodies above if they could clear the user's. This body has a
+    /// second reason to be rejected.
+    private static func aiSettings(_ test: TestContext) async throws(Stop) {
         for operation in test.document.operations where operation.updatesAISettings {
-            @Sendable func read() async -> JSON? {
-                guard let response = await reader.get(operation.pathTemplate), response.status == 200 else {
-                    return nil
-                }
-                return [
-                    "active_models": response.data.field("active_models"),
-                    "bedrock_region": response.data.field("bedrock_region"),
-                ]
-            }
-            guard let before = await read() else { continue }
-            return test.cleanup.add("changed AI settings, which were \(before.text)") {
-                guard let after = await read(), after != before else { return }
-                try test.expect(try await test.raw("PUT", operation.pathTemplate, before), status: 200)
+            try await test.check("\(operation.id) refuses invalid fields", operation.id) {
+                let body: JSON = ["active_models": Operation.invalidModels, "bedrock_region": 7]
+                try test.expect(try await test.raw("PUT", operation.pathTemplate, body), status: 422)
             }
         }
-    }
-
-    private static func mayTry(_ operation: Operation, _ test: TestContext) -> Bool {
-        test.callers.mayHarm || !operation.isHarmful
     }
 
     /// Checks that errors have the messages of the real server's JSON parser, and that unknown fields are ignored.

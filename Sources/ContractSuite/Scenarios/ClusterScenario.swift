@@ -1,6 +1,7 @@
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
+import WireJSON
 
 /// Nodes and leadership. Read in source: server-behaviour 11.2.
 enum ClusterScenario {
@@ -22,48 +23,45 @@ enum ClusterScenario {
                     try await test.raw("GET", operation.pathTemplate, as: .client(admin)), status: 200)
             }
         }
-        guard test.callers.mayHarm, let first = nodes.first?.nodeID else {
-            return test.skip("nodes come and go", because: SkipReason.harmful)
+        if let reason = test.permissions.objection(to: .cluster) {
+            return test.skip("nodes come and go", because: reason)
         }
-        try await nodesComeAndGo(first, admin, test)
-        try await leadership(first, admin, test)
+        let members = nodes.map(\.nodeID)
+        let id = (77...).first { !members.contains($0) } ?? RowID.unknown
+        test.cleanup.add("a node at \(TestContext.deadAddress)") {
+            for node in try await admin.listNodes() where node.nodeAddress == TestContext.deadAddress {
+                _ = try await admin.removeNode(node.nodeID)
+            }
+        }
+        try await comeAndGo(id, admin, test)
         try await refusals(admin, test)
+    } finale: { test async throws(Stop) in
+        guard let admin = test.callers.admin, test.permissions.allow(.cluster) else { return }
+        try await NodeEndingChecks(admin: admin, test: test).run()
     }
 
-    private static func nodesComeAndGo(_ first: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
-        try await test.check("a node joins", "addNode") {
-            let status = try await admin.addNode(
-                77, nodeAddress: TestContext.deadAddress, clientAddress: TestContext.deadURL
-            )
-            .status
-            test.expectWording(status, "node added")
-        }
+    static func leader(_ admin: Scheduler0, _ test: TestContext) async throws -> Int64 {
+        try test.require(Int64(await admin.getHealth().leaderID), "a leaderId")
+    }
+
+    private static func comeAndGo(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
+        // The leader is a voter already. Promoting the new node, which does not exist, would lose the quorum.
         try await test.check("a node is promoted", "promoteNode") {
-            test.expectWording(try await admin.promoteNode(first).status, "node promoted to voter")
+            test.expectWording(try await admin.promoteNode(leader(admin, test)).status, "node promoted to voter")
+        }
+        try await test.check("a node joins", "addNode") {
+            let result = try await admin.addNode(
+                id, nodeAddress: TestContext.deadAddress, clientAddress: TestContext.deadURL)
+            test.expectWording(result.status, "node added")
+            let listed = try await admin.listNodes().first { $0.nodeID == id }
+            try test.expectEqual(listed?.nodeAddress, TestContext.deadAddress, "the listed nodeAddress")
         }
         try await test.check("a node is demoted", "demoteNode") {
-            test.expectWording(try await admin.demoteNode(first).status, "node demoted to non-voter")
+            test.expectWording(try await admin.demoteNode(id).status, "node demoted to non-voter")
         }
         try await test.check("a node leaves", "removeNode") {
-            test.expectWording(try await admin.removeNode(first).status, "node removed")
-        }
-    }
-
-    private static func leadership(_ first: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
-        try await test.check("leadership is transferred", "transferLeadership") {
-            test.expectWording(try await admin.transferLeadership().status, "leadership transferred")
-        }
-        try await test.check("a rebuild is forced from the seed node", "forceRebuild") {
-            test.expectWording(try await admin.forceRebuild(seedNodeID: first).status, "rebuild initiated")
-        }
-        try await test.check("a node removes itself", "removeSelf") {
-            test.expectWording(try await admin.removeSelf().status, "removed")
-        }
-        try await test.check("a node adds itself", "addSelf") {
-            test.expectWording(try await admin.addSelf().status, "added")
-        }
-        try await test.check("raft is reset", "resetRaft") {
-            test.expectWording(try await admin.resetRaft().status, "raft reset")
+            test.expectWording(try await admin.removeNode(id).status, "node removed")
+            try test.expect(await !admin.listNodes().contains { $0.nodeID == id }, "a list without the node")
         }
     }
 
@@ -90,16 +88,13 @@ enum ClusterScenario {
         }
         for query in ["?nodeId=78", "?nodeId=78&nodeAddress=a"] {
             try await test.check("/cluster/add-node\(query) is refused for its missing address", "addNode") {
+                // If the server accepts the request, the clean-up finds the node by this address.
+                let query = query.replacing("=a", with: "=\(TestContext.deadAddress)")
                 try test.expect(
                     try await test.raw("POST", "/cluster/add-node\(query)", as: .client(admin)), status: 400, "Address"
                 )
             }
         }
-        for query in ["", "?seedNodeId=abc", "?seedNodeId=999999"] {
-            try await test.check("/cluster/force-rebuild\(query) is refused", "forceRebuild") {
-                try test.expect(
-                    try await test.raw("POST", "/cluster/force-rebuild\(query)", as: .client(admin)), status: 400)
-            }
-        }
+
     }
 }

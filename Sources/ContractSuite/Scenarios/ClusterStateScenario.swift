@@ -9,7 +9,7 @@ import WireJSON
 enum ClusterStateScenario {
     static let scenario = Scenario("cluster-states", "301, 302, 500 and 503 for the state of the cluster") {
         test async throws(Stop) in
-        guard test.callers.mayHarm, let admin = test.callers.scoped[.admin]?.client, await become(nil, test) else {
+        guard test.permissions.isMock, let admin = test.callers.scoped[.admin]?.client, await become(nil, test) else {
             return test.skip("the state of the cluster", because: "the cluster's state cannot be set here")
         }
         // A clean-up step removes the fault even after an interrupt, because nothing else works while it is on.

@@ -93,12 +93,12 @@ enum ConsistencyScenario {
             let list = test.recorder.last
             let after = try await read(id)
             try test.expectEqual(after[change.key]?.text, change.value.text, "the updated \(change.key)")
-            try compare(try await read(other), otherBefore, "another row to stay unchanged", response.source)
+            try test.compare(try await read(other), otherBefore, "another row to stay unchanged", response.source)
             return (before: before, response: response, after: after, row: row, list: list)
         }
         guard let result else { return }
         try await test.check("\(operation) keeps the fields it does not name", operation) {
-            try compare(
+            try test.compare(
                 result.after, result.before, "a partial update to keep the other fields", result.response.source,
                 except: [change.key, "modifiedBy", "dateModified"])
         }
@@ -112,7 +112,7 @@ enum ConsistencyScenario {
             // ``Ownership`` reports a response with the wrong ID.
             guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
             // The first update's response is compared, because it must not be the row as it was before.
-            try compare(
+            try test.compare(
                 result.response.data, result.after, "the response to be the updated row", result.response.source,
                 except: ["dateModified"])
         }
@@ -121,15 +121,5 @@ enum ConsistencyScenario {
     private static func listed(_ id: Int64, _ kind: Kind, _ test: TestContext) async throws -> JSON? {
         let response = try await test.raw("GET", "/\(kind.collection)?limit=100&orderBy=id&orderByDirection=DESC")
         return try test.expect(response, status: 200).data[kind.collection]?.arrayValue?.first { $0["id"] == .int(id) }
-    }
-
-    /// Expects `found` to have every field of `row`.
-    static func compare(
-        _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
-    ) throws(Mismatch) {
-        let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }
-        guard !changed.isEmpty else { return }
-        let names = changed.joined(separator: ", ")
-        throw Mismatch(expected: expected, found: "that \(names) changed", about: .value(names), source: source)
     }
 }

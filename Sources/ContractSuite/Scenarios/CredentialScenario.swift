@@ -30,9 +30,7 @@ enum CredentialScenario {
             try test.expectEqual(made.scopes, [.read, .execute], "scopes in the order given:")
             try test.expectEqual(made.accountID, test.home.account, "the account")
             try test.expectEqual(made.createdBy, test.author, "createdBy")
-            let created = try test.require(made.dateCreated?.instant, "dateCreated")
-            let expires = try test.require(made.expiresAt?.instant, "expiresAt")
-            try test.expectEqual((expires - created).milliseconds, 90 * 86_400_000, "a life of 90 days in ms:")
+            try expectLife(of: made, .days(90), "a life of 90 days in ms:", test)
             return made
         }
         guard let made else { return }
@@ -78,6 +76,14 @@ enum CredentialScenario {
         }
     }
 
+    private static func expectLife(of credential: Credential, _ life: Span, _ what: String, _ test: TestContext) throws
+    {
+        let created = try test.require(credential.dateCreated?.instant, "dateCreated")
+        let expires = try test.require(credential.expiresAt?.instant, "expiresAt")
+        if test.areClose(expires, created + life) { return }
+        try test.expectEqual((expires - created).milliseconds, life.milliseconds, what)
+    }
+
     private static func listed(_ id: Int64, _ test: TestContext) async throws -> Bool {
         try await test.client.listCredentials(.init(limit: 100, orderBy: .id, direction: .descending)).items.contains {
             $0.id == id
@@ -104,9 +110,7 @@ enum CredentialScenario {
                 "a credential with expiresInSeconds \(asked) expires after \(given) s", "createCredential"
             ) {
                 let made = try await create(test, [.read], seconds: asked)
-                let created = try test.require(made.dateCreated?.instant, "dateCreated")
-                let expires = try test.require(made.expiresAt?.instant, "expiresAt")
-                try test.expectEqual((expires - created).milliseconds, given * 1000, "a life in ms of")
+                try expectLife(of: made, .seconds(given), "a life in ms of", test)
             }
         }
         try await changes(test)

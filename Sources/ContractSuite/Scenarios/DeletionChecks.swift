@@ -59,7 +59,8 @@ struct DeletionChecks {
         let response = try await test.raw("GET", "/\(row.collection)?limit=100&orderBy=id&orderByDirection=DESC")
         let page = try test.expect(response, status: 200).data
         let rows = page[row.collection]?.arrayValue ?? []
-        let own = rows.filter { $0["createdBy"] == .string(test.author) }.compactMap(CreatedRows.id)
+        let own = rows.filter(RowGuard(recorder: test.recorder, timeout: test.options.timeout).isMarked).compactMap(
+            CreatedRows.id)
         return (
             page["total"]?.intValue ?? 0, rows.contains { CreatedRows.id(of: $0) == row.id },
             Set(own).subtracting([row.id])

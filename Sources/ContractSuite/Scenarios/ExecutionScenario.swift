@@ -16,6 +16,7 @@ enum ExecutionScenario {
                 "reported runs reach the log", "createJobs", { try await logged(fixture, test) })
         else { return }
         try await filters(job, fixture, test)
+        try await ExecutionInputs(job: job, test: test).check()
         try await order(job, test)
         try await refusals(test)
         try await analytics(job, test)
@@ -36,13 +37,13 @@ enum ExecutionScenario {
         let made = try await test.made(by: test.client, [fixture.job()])
         let job = try test.require(made.first?.id, "a job")
         // A row in state 0 is not counted against the quota.
-        let states: [ExecutionState] = test.callers.maySpendExecutions ? [.failed, .success, .success] : [.scheduled]
+        let states: [ExecutionState] = test.maySpendExecutions ? [.failed, .success, .success] : [.scheduled]
         let rows = (0..<rowCount).map { index in
             LocalExecutionReport(
                 jobID: job, uniqueID: "suite-\(index)", state: states[index % states.count],
                 lastExecutionTime: Timestamp(text: "2026-03-0\((index * 3) % rowCount + 1)T09:00:00Z"),
                 nextExecutionTime: Timestamp(text: "2026-04-0\((index * 5) % rowCount + 1)T09:00:00Z"),
-                executionVersion: Int64(index + 1), jobQueueVersion: 0)
+                executionVersion: Int64(index + 1), jobQueueVersion: 1)
         }
         // Without a row of another job and project, a filter that does nothing would pass.
         let other = try await JobFixture(test)
@@ -51,16 +52,12 @@ enum ExecutionScenario {
         otherRow.jobID = otherJob
         otherRow.uniqueID = "other"
         otherRow.state = .scheduled
-        _ = try await test.client.reportLocalExecutions(other.executor, [otherRow])
+        // The real server's page has 50 rows. So many are not left in the user's log.
+        let otherRows = Array(repeating: otherRow, count: test.callers.ownsHome ? 45 : 4)
+        _ = try await test.client.reportLocalExecutions(other.executor, otherRows)
         try test.expectEqual(
             try await test.client.reportLocalExecutions(fixture.executor, rows).committed, Int64(rowCount), "committed")
-        let count = try await test.poll {
-            try await test.client.listExecutions(.init(limit: 100, jobID: job)).items.count {
-                $0.jobID == job && $0.uniqueID.hasPrefix("suite-")
-            }
-        } until: {
-            $0 >= rowCount
-        }
+        let count = try await test.reportedRows(of: job, prefix: "suite-", count: rowCount).count
         guard count == rowCount else {
             throw Mismatch(
                 expected: "\(rowCount) reported rows in the log", found: "\(count)",
@@ -194,7 +191,7 @@ enum ExecutionScenario {
                 try test.expectEqual(result.points.count, 12 * 60 + 1, "points:")
             }
             try await test.check("analytics count the reported runs", "getExecutionAnalytics") {
-                guard test.callers.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+                guard test.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
                 let failed = result.points.reduce(0) { $0 + $1.failed }
                 let success = result.points.reduce(0) { $0 + $1.success }
                 try test.expect(failed > 0 && success > 0, "successes and failures counted", found: (success, failed))
@@ -216,9 +213,9 @@ enum ExecutionScenario {
     }
 
     private static func cleanUp(_ job: Int64, _ test: TestContext) async throws(Stop) {
-        guard test.callers.ownsHome || test.callers.mayHarm else {
+        if !test.callers.ownsHome, let reason = test.permissions.objection(to: .usersAccount) {
             return test.skip(
-                "cleaning up the log keeps recent rows", "cleanupOldExecutionLogs", because: SkipReason.harmful)
+                "cleaning up the log keeps recent rows", "cleanupOldExecutionLogs", because: reason)
         }
         let account = String(test.home.account)
         try await test.check("cleaning up the log keeps recent rows", "cleanupOldExecutionLogs") {

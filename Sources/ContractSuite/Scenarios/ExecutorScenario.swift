@@ -8,6 +8,7 @@ enum ExecutorScenario {
         test async throws(Stop) in
         try await webhook(test)
         try await others(test)
+        try await StoredValues.webhookExecutor(test).check()
         try await rules(test)
     }
 

@@ -84,6 +84,18 @@ enum FeatureScenario {
             try test.expectEqual(usage.classify?.limit, 100_000, "the classify limit")
             try test.expectEqual(usage.prompt?.limit, 100_000, "the prompt limit")
         }
+        try await test.check("feature 1 allows 15 retries", "createJobs") {
+            let home = test.home.account
+            var job = try await JobFixture(test).job()
+            job.retryMax = 15
+            _ = try await admin.addFeatureToAccount(home, featureID: 1)
+            test.cleanup.add("feature 1 in account \(home)") {
+                if try await held(home, admin).contains(1) {
+                    try await admin.removeFeatureFromAccount(home, featureID: 1)
+                }
+            }
+            try test.expectEqual(await test.made(by: test.client, [job]).first?.retryMax, 15, "retryMax")
+        }
         try await test.check("feature 2 allows data of 1 MB", "createJobs") {
             let home = test.home.account
             guard test.callers.ownsHome else { return test.recorder.skipCheck(because: SkipReason.noOwnAccount) }

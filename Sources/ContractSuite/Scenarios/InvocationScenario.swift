@@ -12,7 +12,7 @@ enum InvocationScenario {
                 ExecutorCreate(
 
                     name: test.unique(), type: .webhookURL, createdBy: test.author,
-                    webhookURL: "\(TestContext.deadURL)/hook", webhookMethod: "POST"))
+                    webhookURL: TestContext.deadWebhook, webhookMethod: "POST"))
             return made
         }
         guard let made else { return }
@@ -32,6 +32,21 @@ enum InvocationScenario {
             let result = try await client.testInvokeExecutor(made.id, TestInvocation(job: job, age: "24h"))
             try test.expectEqual(result.payload?.job?.data, "payload", "the data of the job")
             try test.expectEqual(result.payload?.job?.timezone, "Europe/Berlin", "the timezone of the job")
+        }
+        let path = "/executors/\(made.id)/test-invoke"
+        try await test.check("a test invocation has the given executionTime and spec", "testInvokeExecutor") {
+            let time: JSON = "2097-01-01T09:00:00+01:00"
+            let response = try await test.raw("POST", path, ["executionTime": time, "job": ["spec": "@daily"]])
+            let payload = try test.expect(response, status: 200).data.field("payload")
+            try test.expectEqual(payload["lastExecutionDateTime"]?.instant, time.instant, "lastExecutionDateTime")
+            try test.expectEqual(payload["job"]?["spec"], "@daily", "spec")
+        }
+        try await test.check("an age dates the job's last run back", "testInvokeExecutor") {
+            let result = try await client.testInvokeExecutor(made.id, TestInvocation(age: "1h30m"))
+            let last = result.payload?.job?.lastExecutionDate?.instant
+            try test.expect(
+                test.areClose(last.map { $0 + .minutes(90) }, result.startedAt?.instant),
+                "a lastExecutionDate 90 minutes ago", found: last?.rfc3339() ?? "none")
         }
         for (age, word) in [("soon", "soon"), ("-1h", "positive")] {
             try await test.check("an age of \(age) is refused", "testInvokeExecutor") {

@@ -9,6 +9,7 @@ enum IsolationScenario {
         guard let other = test.callers.other else {
             return test.skip("accounts do not see each other", because: SkipReason.noOwnAccount)
         }
+        let bystander = try await Bystander.watching(test)
         guard
             let fixture = try await test.check(
                 "a project and a local executor can be created", nil, { try await JobFixture(test) }),
@@ -19,7 +20,7 @@ enum IsolationScenario {
                 })
         else { return }
         guard
-            let otherProject = try await test.check(
+            let otherJob = try await test.check(
                 "a second account can create rows", nil, { try await settle(other, test) })
         else {
             return
@@ -43,7 +44,7 @@ enum IsolationScenario {
                     let answer = try await test.raw(method, "/\(plural)/\(id)", body, as: .client(other.client))
                     // A server that checks only the project in the body would accept the caller's own.
                     if var body = body?.objectValue, body["projectId"] != nil {
-                        body["projectId"] = .int(otherProject)
+                        body["projectId"] = .int(otherJob.projectID)
                         _ = try await test.raw(method, "/\(plural)/\(id)", .object(body), as: .client(other.client))
                     }
                     let after = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
@@ -61,23 +62,84 @@ enum IsolationScenario {
             }
         }
         try await crossings(fixture, job, other, test)
+        try await foreignIDs(fixture, otherJob, other, test)
+        try await test.check("an account can add rows of every kind") { try await addRows(fixture, job, test) }
+        try await bystander?.checkThatNothingChanged(by: "rows")
     }
 
-    /// Gives the other account a row of each kind, and returns its project.
-    private static func settle(_ other: Caller, _ test: TestContext) async throws -> Int64 {
+    private static func addRows(_ fixture: JobFixture, _ job: Int64, _ test: TestContext) async throws {
+        _ = try await test.client.createCredential(CredentialCreate(createdBy: test.author, scopes: [.read]))
+        _ = try await test.client.updateAISettings(AISettingsUpdate(bedrockRegion: test.unique()))
+        let reports = [ExecutionState.success, .failed].map {
+            LocalExecutionReport(jobID: job, uniqueID: "suite-\($0)", state: $0)
+        }
+        _ = try await test.client.reportLocalExecutions(fixture.executor, reports)
+        _ = try await test.reportedRows(of: job, prefix: "suite-", count: reports.count)
+    }
+
+    /// The other places where a request can name a row. The real server accepts any job in a report.
+    private static func foreignIDs(_ fixture: JobFixture, _ job: Job, _ other: Caller, _ test: TestContext)
+        async throws(Stop)
+    {
+        func send(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> RawResponse {
+            try await test.raw(method, path, body, as: .client(other.client))
+        }
+        func expectRejection(_ response: RawResponse) throws {
+            try test.expect(
+                response.status >= 400, "an error for another account's ID", found: response.status, about: .ownRows)
+        }
+        for (field, id) in [("executorId", fixture.executor), ("projectId", fixture.project)] {
+            try await test.check("an update cannot give a job another account's \(field)", "updateJob") {
+                var body: JSONObject = ["projectId": .int(job.projectID), "modifiedBy": "thief"]
+                body[field] = .int(id)
+                let response = try await send("PUT", "/jobs/\(job.id)", .object(body))
+                // A server may ignore the project of an update. ``Ownership`` notices if it has not.
+                if field == "executorId" { try expectRejection(response) }
+                _ = try await send("GET", "/jobs/\(job.id)")
+            }
+        }
+        try await test.check("another account's credential cannot be archived", "archiveCredential") {
+            let id = try await test.client.createCredential(CredentialCreate(createdBy: test.author, scopes: [.read]))
+                .id
+            _ = try await send("POST", "/credentials/\(id)/archive", ["archivedBy": "thief"])
+            try test.expectEqual(
+                await test.client.getCredential(id).archived, false, "another account's credential to stay, archived",
+                about: .ownRows)
+        }
+        try await test.check("another account's executor cannot be invoked", "testInvokeExecutor") {
+            let executor = ExecutorCreate(
+                name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadURL,
+                webhookMethod: "POST")
+            try await expectRejection(
+                send("POST", "/executors/\(test.client.createExecutor(executor).id)/test-invoke", [:]))
+        }
+        try await test.check("another account's log cannot be cleaned up", "cleanupOldExecutionLogs") {
+            let body: JSON = ["accountId": .string(String(test.home.account)), "retentionMonths": 1]
+            try await expectRejection(send("POST", "/executions/cleanup-old-logs", body))
+        }
+        for (list, operation) in [("jobs", "listJobs"), ("executions", "listExecutions")] {
+            try await test.check("the \(list) of another account's project are not listed or counted", operation) {
+                let total = try await send("GET", "/\(list)?projectId=\(fixture.project)").data["total"]
+                try test.expectEqual(total ?? 0, 0, "another account's rows:", about: .ownRows)
+            }
+        }
+    }
+
+    /// Gives the other account a row of each kind, and returns its job.
+    private static func settle(_ other: Caller, _ test: TestContext) async throws -> Job {
         let client = other.client
         let project = try await client.createProject(
             ProjectCreate(name: test.unique(), description: "the other account's", createdBy: test.author))
         let executor = try await client.registerLocalExecutor(
             LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
-        _ = try await test.made(
+        let jobs = try await test.made(
             by: client,
             [
                 JobCreate(
                     projectID: project.id, timezone: "UTC", executorID: executor.id, spec: "@yearly",
                     startDate: "2099-01-01T00:00:00Z", createdBy: test.author)
             ])
-        return project.id
+        return try test.require(jobs.first, "a job")
     }
 
     private static func crossings(_ fixture: JobFixture, _ job: Int64, _ other: Caller, _ test: TestContext)

@@ -17,7 +17,8 @@ enum JobRuleScenario {
             "spec": "@daily", "startDate": "2099-01-01T00:00:00Z",
             "createdBy": .string(test.author),
         ]
-        try await refusals(good, test)
+        // If the server accepts an invalid job, it must neither run it nor search for its next run.
+        try await refusals(JSONObject(good.members + [("status", "inactive")]), test)
         try await permissions(good, test)
     }
 

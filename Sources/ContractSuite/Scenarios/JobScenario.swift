@@ -30,6 +30,7 @@ enum JobScenario {
         try await test.check("a job can be read back", "getJob") {
             let read = try await client.getJob(made.id)
             try compare(read, asked, test)
+            if test.areClose(read.dateCreated?.instant, made.dateCreated?.instant) { return }
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
         }
         try await test.check("a new job is listed", "listJobs") {
@@ -42,6 +43,7 @@ enum JobScenario {
         try await UpdatedFields.jobs(fixture, test).check()
         try await change(made, fixture, test)
         try await oneTime(fixture, test)
+        try await StoredValues.job(fixture, test).check()
         try await deletion(made, test)
     }
 

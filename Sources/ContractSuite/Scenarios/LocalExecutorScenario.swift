@@ -33,6 +33,7 @@ enum LocalExecutorScenario {
         }
         try await pull(fixture, test)
         try await report(fixture, test)
+        try await StoredValues.localExecutor(test).check()
     }
 
     private static func pull(_ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
@@ -69,6 +70,25 @@ enum LocalExecutorScenario {
                 try test.expectEqual(pulled.active.executorID, fixture.executor, "executorId")
             }
         }
+        try await test.check("a pull returns every job as it is now, and no deleted one", "pullLocalExecutorJobs") {
+            let own = try await JobFixture(test)
+            var job = own.job(data: "first")
+            job.timezone = "Atlantic/Reykjavik"
+            job.endDate = "2099-06-01T00:00:00Z"
+            job.retryMax = 2
+            let ids = try await test.made(by: client, Array(repeating: job, count: 13)).map(\.id)
+            try test.expectEqual(ids.count, 13, "jobs in the output:")
+            _ = try await client.pullLocalExecutorJobs(own.executor)
+            try await client.deleteJob(ids[0], deletedBy: test.author)
+            _ = try await client.updateJob(
+                ids[1], JobUpdate(modifiedBy: test.author, projectID: own.project, data: "second"))
+            let stored = try await test.raw("GET", "/jobs/\(ids[1])").data
+            let pulled = try await test.raw("GET", "/local-executors/\(own.executor)/jobs").data.arrayValue ?? []
+            try test.expectEqual(pulled.compactMap(CreatedRows.id).sorted(), ids.dropFirst().sorted(), "pulled jobs:")
+            for field in ["data", "spec", "timezone", "startDate", "endDate", "retryMax", "projectId"] {
+                try test.expectEqual(pulled.first { $0["id"] == stored["id"] }?[field], stored[field], field)
+            }
+        }
         for (title, id, status, word) in [("an unknown executor", RowID.unknown, 404, "local executor")] {
             try await test.check("\(title) pulls nothing", "pullLocalExecutorJobs") {
                 try await test.refused(status, word) { () throws(Scheduler0Error) in
@@ -99,7 +119,7 @@ enum LocalExecutorScenario {
             )
         else { return }
         try await test.check("reported runs appear in the log and its totals", "reportLocalExecutions") {
-            guard test.callers.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+
             let before = try await client.getExecutionTotals()
             let rows = [
                 row(job, "a", .scheduled, next: "2026-01-01T09:00:00Z"),
@@ -108,13 +128,7 @@ enum LocalExecutorScenario {
             ]
             try test.expectEqual(
                 try await client.reportLocalExecutions(fixture.executor, rows).committed, 3, "committed")
-            let mine = try await test.poll {
-                try await client.listExecutions(.init(limit: 100, jobID: job)).items.filter {
-                    $0.uniqueID.hasPrefix("suite")
-                }
-            } until: {
-                $0.count >= rows.count
-            }
+            let mine = try await test.reportedRows(of: job, prefix: "suite", count: rows.count)
             try test.expectEqual(mine.count, 3, "rows in the log:")
             try test.expectEqual(Set(mine.map(\.state)), [.scheduled, .success, .failed], "their states:")
             try test.expect(mine.allSatisfy { $0.jobID == job }, "rows of job \(job)")
@@ -128,7 +142,7 @@ enum LocalExecutorScenario {
             let after = try await test.poll {
                 try await client.getExecutionTotals()
             } until: {
-                $0.success > before.success && $0.failed > before.failed
+                $0.success > before.success && $0.failed > before.failed || test.isCached
             }
             // The user's own jobs may have run meanwhile.
             if !test.callers.ownsHome, after.success > before.success, after.failed > before.failed { return }
@@ -149,13 +163,7 @@ enum LocalExecutorScenario {
             for _ in 1...2 {
                 _ = try await client.reportLocalExecutions(fixture.executor, [row(job, "twice", .scheduled)])
             }
-            let count = try await test.poll {
-                try await client.listExecutions(.init(limit: 100, jobID: job)).items.count {
-                    $0.uniqueID == "suite-twice"
-                }
-            } until: {
-                $0 >= 2
-            }
+            let count = try await test.reportedRows(of: job, prefix: "suite-twice", count: 2).count
             try test.expectEqual(count, 2, "rows in the log:")
         }
         try await test.check("an empty report commits nothing", "reportLocalExecutions") {

@@ -6,18 +6,18 @@ import WireJSON
 /// Helpers for the scenarios that send a request to every operation.
 extension Operation {
     /// The path with ids that do not exist, and required query parameters.
-    func path(id: String = "999999999") -> String {
+    func path(id: String = "999999999", around date: String = "2026-01-01T00:00:00Z") -> String {
         let path = pathTemplate.replacing("{id}", with: id).replacing("{requestId}", with: "nosuchtask")
         let query = parameters.filter { $0.location == .query && $0.isRequired }.map {
-            "\($0.name)=\(Self.sample($0.name))"
+            "\($0.name)=\(Self.sample($0.name, date))"
         }
         return query.isEmpty ? path : "\(path)?\(query.joined(separator: "&"))"
     }
 
-    private static func sample(_ name: String) -> String {
+    private static func sample(_ name: String, _ date: String) -> String {
         switch name {
-        case "startDate": "2026-01-01"
-        case "startTime": "00:00:00"
+        case "startDate": String(date.prefix(10))
+        case "startTime": String(date.dropFirst(11).prefix(8))
         case "nodeId", "seedNodeId": "999999999"
         default: TestContext.deadAddress
         }
@@ -33,8 +33,14 @@ extension Operation {
     /// The body of a request that must be rejected before its body is read. `{}` would clear the AI settings.
     var invalidBody: JSON? {
         guard takesBody else { return nil }
-        return updatesAISettings ? ["active_models": [[:]]] : [:]
+        return updatesAISettings ? ["active_models": Self.invalidModels] : [:]
     }
+
+    /// A choice of models that has neither a provider nor a model.
+    static let invalidModels: JSON = [[:]]
+
+    /// Whether the operation needs no parameter to end the node, or to take it out of its cluster.
+    var endsNode: Bool { ["/cluster/reset-raft", "/cluster/remove-self"].contains(pathTemplate) }
 
     func documents(_ status: Int) -> Bool { responses.contains { $0.status == .exact(status) && !$0.isOfTheCluster } }
 
@@ -49,7 +55,7 @@ extension Response {
 }
 
 extension TestContext {
-    /// The operations that are safe to send when an error response is expected. Destructive ones need `mayHarm`,
+    /// The operations that are safe to send when an error response is expected. Destructive ones need `--may-harm`,
     /// because a faulty server might carry them out.
-    var refusableOperations: [Operation] { document.operations.filter { callers.mayHarm || !$0.isHarmful } }
+    var refusableOperations: [Operation] { document.operations.filter { permissions.allow(.cluster) || !$0.isHarmful } }
 }

@@ -39,9 +39,13 @@ enum PagingScenario {
 
     private static let rowCount = 12
 
+    /// No column but the date of creation has the order of the IDs.
+    private static let shuffled = [5, 11, 2, 8, 0, 9, 3, 6, 10, 1, 7, 4]
+
     private static func rows(_ test: TestContext) async throws {
         let client = test.client
         var (projects, executors): ([Int64], [Int64?]) = ([], [])
+        var credentials: [Int64] = []
         for index in 0..<rowCount {
             let project = try await client.createProject(
                 ProjectCreate(
@@ -50,20 +54,43 @@ enum PagingScenario {
             let executor = ExecutorCreate(
                 name: test.unique(), type: .local, createdBy: "maker \(index % 3)", command: "true")
             executors.append(try await test.recorder.ifRouted { try await client.createExecutor(executor).id })
-            _ = try await client.createCredential(
-                CredentialCreate(
-                    createdBy: "\(test.author) \(index % 3)", scopes: [.read], expiresInSeconds: 3600 + Int64(index)))
+            let credential = CredentialCreate(
+                createdBy: "\(test.author) \(index % 3)", scopes: [.read],
+                expiresInSeconds: 3600 * Int64(shuffled[index] + 1))
+            credentials.append(try await client.createCredential(credential).id)
         }
         let jobs = (0..<rowCount).map { index in
             JobCreate(
                 projectID: projects[index % 4], timezone: ["UTC", "Europe/Berlin"][index % 2],
-                executorID: executors[index],
-                spec: ["@daily", "0 9 * * 1", "@hourly"][index % 3], retryMax: Int64(index % 4), status: .inactive,
+                executorID: executors[shuffled[index]],
+                spec: ["@daily", "0 9 * * 1", "@hourly"][index % 3],
+                startDate: Timestamp(text: "2097-01-\(10 + shuffled[(index + 1) % rowCount])T12:00:00+01:00"),
+                endDate: Timestamp(text: "2098-01-\(10 + shuffled[(index + 2) % rowCount])T12:00:00+01:00"),
+                retryMax: Int64(index % 4), status: .inactive,
                 createdBy: test.author)
         }
         // The jobs of one batch can have the same date.
+        var made: [Job] = []
         for batch in [jobs[..<(rowCount / 2)], jobs[(rowCount / 2)...]] {
-            _ = try await test.made(by: client, Array(batch))
+            made += try await test.made(by: client, Array(batch))
+        }
+        // Other scenarios check these updates, which only fill the columns of the last change.
+        for (index, author) in [(4, "b"), (9, "a"), (1, "c")] as [(Int, JSON)] where index < made.count {
+            var updates: [(path: String, body: JSON)] = [
+                ("/credentials/\(credentials[index])", ["modifiedBy": author]),
+                ("/jobs/\(made[index].id)", ["modifiedBy": author, "projectId": .int(made[index].projectID)]),
+            ]
+            if let executor = executors[index] {
+                updates.append(
+                    (
+                        "/executors/\(executor)",
+                        ["modifiedBy": author, "name": .string(test.unique()), "type": "local", "command": "true"]
+                    ))
+            }
+            for (path, body) in updates {
+                _ = try await test.recorder.unrecorded(
+                    test.rawRequest("PUT", path, body.serialized(), nil), timeout: test.options.timeout)
+            }
         }
     }
 
@@ -71,15 +98,9 @@ enum PagingScenario {
         for (query, status, word) in [
             ("limit=0", 400, "limit"), ("limit=abc", 400, "abc"), ("limit=1.5", 400, ""), ("limit=101", 429, "100"),
             ("limit=-1", 429, ""), ("offset=abc", 400, "abc"), ("orderBy=nonsense", 400, "order by"),
-            ("orderBy=id%3BDROP%20TABLE%20jobs", 400, "order by"), ("orderByDirection=sideways", 400, "direction"),
+            ("orderBy=id%3BSELECT%201", 400, "order by"), ("orderByDirection=sideways", 400, "direction"),
         ] {
-            let name = "\(list.path)?\(query) is refused"
-            // A negative limit panics a handler of the 2024 server (measured).
-            guard test.callers.mayHarm || query != "limit=-1" else {
-                test.skip(name, list.operationID, because: SkipReason.crashesHandler)
-                continue
-            }
-            try await test.check(name, list.operationID) {
+            try await test.check("\(list.path)?\(query) is refused", list.operationID) {
                 try test.expect(try await test.raw("GET", "\(list.path)?\(query)"), status: status, word)
             }
         }
@@ -91,12 +112,13 @@ enum PagingScenario {
                 let data = try test.expect(try await test.raw("GET", list.path + query), status: 200).data
                 test.recorder.skipIfPagingWasAdded()
                 try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
-                try test.expectEqual(data["offset"]?.intValue, Int64(offset), "offset")
+
                 let rows = data[list.plural]?.arrayValue ?? []
                 let total = data["total"]?.intValue ?? 0
                 try test.expect(total >= rowCount, "a total of \(rowCount) or more", found: total)
                 try test.expectEqual(
                     rows.count, Int(min(Int64(limit), max(total - Int64(offset), 0))), "the number of rows:")
+                try test.expectEqual(data["offset"]?.intValue, Int64(offset), "offset")
             }
         }
     }
@@ -149,6 +171,12 @@ enum PagingScenario {
                 try test.expect(isAscending(up, column), "ascending \(column)", found: values(up, column))
                 try test.expect(
                     isAscending(down.reversed(), column), "descending \(column)", found: values(down, column))
+                let page = try await rows(list, "limit=5&offset=2&orderBy=\(column)&orderByDirection=DESC", test)
+                // The user's own jobs may change their rows meanwhile.
+                if !test.callers.ownsHome, column.contains("modified") { return }
+                try test.expect(
+                    values(page, column) == Array(values(down, column).dropFirst(2).prefix(5)),
+                    "a page to be a part of the ordered list", found: values(page, column))
             }
         }
     }
@@ -169,6 +197,18 @@ enum PagingScenario {
             try test.expect(some.items.allSatisfy { $0.projectID == project }, "jobs of project \(project) only")
             try test.expectEqual(
                 some.total, Int64(jobs.items.count { $0.projectID == project }), "the total of the project:")
+        }
+        try await test.check("the jobs of a project can be ordered and paged", "listJobs") {
+            let newest = try await test.client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending)).items
+            let project = try test.require(newest.first { $0.createdBy == test.author } ?? newest.first, "a job")
+                .projectID
+            let ids = newest.filter { $0.projectID == project }.map(\.id).sorted()
+            for offset in [0, 1] {
+                let page = try await test.client.listJobs(
+                    .init(limit: 1, offset: Int64(offset), orderBy: .id, direction: .ascending), projectID: project)
+                try test.expectEqual(page.items.map(\.id), Array(ids.dropFirst(offset).prefix(1)), "the page:")
+                try test.expectEqual(page.total, Int64(ids.count), "the total of the project:")
+            }
         }
         for (project, word) in [("abc", "abc"), ("999999999", "project")] {
             try await test.check("jobs of project \(project) are refused", "listJobs") {
@@ -209,7 +249,9 @@ enum PagingScenario {
         if isDate {
             // Dates cannot be compared as strings, because fractional seconds are written without trailing zeros.
             let instants = values.compactMap { $0.stringValue.flatMap(Instant.init(rfc3339:)) }
-            return zip(instants, instants.dropFirst()).allSatisfy { $0 <= $1 }
+            if zip(instants, instants.dropFirst()).allSatisfy({ $0 <= $1 }) { return true }
+            // The real server sorts a job's own dates as text. That differs only among the user's jobs.
+            if !column.hasSuffix("_date") { return false }
         }
         return zip(values, values.dropFirst()).allSatisfy { left, right in
             switch (left, right) {

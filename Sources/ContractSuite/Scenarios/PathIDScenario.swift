@@ -37,7 +37,8 @@ enum PathIDScenario {
     /// Returns a valid body, so that only the ID is wrong.
     private static func body(_ operationID: String) -> JSON {
         switch operationID {
-        case "updateCredential", "updateExecutor", "updateJob": ["modifiedBy": "contract suite"]
+        case "updateExecutor": ["type": "local", "command": "true", "modifiedBy": "contract suite"]
+        case "updateCredential", "updateJob": ["modifiedBy": "contract suite"]
         case "updateProject": ["description": "changed", "modifiedBy": "contract suite"]
         case "archiveCredential": ["archivedBy": "contract suite"]
         case "updateAccount": ["name": "renamed"]

@@ -28,7 +28,9 @@ enum ProjectScenario {
             try test.expectEqual(read.name, name, "name")
             try test.expectEqual(read.description, made.description, "description")
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
-            try test.expectEqual(read.createdBy, test.author, "createdBy")
+        }
+        try await test.check("a project keeps its createdBy", "getProject") {
+            try test.expectEqual(await client.getProject(made.id).createdBy, test.author, "createdBy")
         }
         try await test.check("a new project is listed", "listProjects") {
             let page = try await client.listProjects(.init(limit: 100, orderBy: .id, direction: .descending))
@@ -45,6 +47,9 @@ enum ProjectScenario {
             try test.expectEqual(read.description, "second", "the description that was written:")
             try test.expectEqual(read.name, name, "the name as it was:")
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated as it was:")
+        }
+        try await test.check("an update records who made it and when", "updateProject") {
+            let read = try await client.getProject(made.id)
             try test.expectEqual(read.modifiedBy, "changer", "modifiedBy")
             _ = try test.require(read.dateModified, "dateModified")
         }
@@ -55,8 +60,11 @@ enum ProjectScenario {
 
     private static func rules(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
         for (title, body, word) in [
-            ("without name", ["description": "d", "createdBy": .string(test.author)], "name"),
-            ("with a blank name", ["name": "  ", "description": "d", "createdBy": .string(test.author)], "name"),
+            ("without name", ["description": .string(test.unique()), "createdBy": .string(test.author)], "name"),
+            (
+                "with a blank name",
+                ["name": "  ", "description": .string(test.unique()), "createdBy": .string(test.author)], "name"
+            ),
             (
                 "without description", ["name": .string(test.unique()), "createdBy": .string(test.author)],
                 "description"

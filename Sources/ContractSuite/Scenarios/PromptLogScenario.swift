@@ -8,12 +8,16 @@ enum PromptLogScenario {
         guard test.callers.ownsHome else { return test.skip("prompts are logged", because: SkipReason.noOwnAccount) }
         let client = test.client
         let mark = test.unique("log")
+        let bystander = try await Bystander.watching(test)
+        var werePromptsSent = false
         try await test.check("an answered and a refused prompt are logged", "listPromptRequests") {
-            _ = try await client.prompt(PromptRequest(prompt: PromptScenario.sentence))
-            _ = try await client.prompt(PromptRequest(prompt: "Remind me to read \(mark) every day at 7am"))
+            _ = try await client.createJobsFromPrompt(PromptRequest(prompt: PromptScenario.sentence))
+            _ = try await client.createJobsFromPrompt(
+                PromptRequest(prompt: "Remind me to read \(mark) every day at 7am"))
             try await test.refused(422) { () throws(Scheduler0Error) in
-                try await client.prompt(PromptRequest(prompt: "What is \(mark)?"))
+                try await client.createJobsFromPrompt(PromptRequest(prompt: "What is \(mark)?"))
             }
+            werePromptsSent = true
             let log = try await client.listPromptRequests(.init(search: mark))
             try test.expectEqual(log.total, 2, "entries")
             try test.expectEqual(
@@ -25,7 +29,9 @@ enum PromptLogScenario {
             try test.expectEqual(
                 answered.totalTokens, answered.inputTokens + answered.outputTokens, "total_tokens")
         }
+        try await bystander?.checkThatNothingChanged(by: "prompts")
         try await test.check("the log is filtered, ordered and paged", "listPromptRequests") {
+            guard werePromptsSent else { throw test.skipped(because: "needs answered prompts") }
             let up = try await client.listPromptRequests(.init(search: mark, direction: .ascending))
             try test.expectEqual(up.items.map(\.status), ["success", "skipped_intent"], "the oldest first:")
             let some = try await client.listPromptRequests(.init(status: "success", search: mark))
@@ -57,6 +63,10 @@ enum PromptLogScenario {
             try test.expectEqual(page.total, 2, "total")
             try test.expectEqual(page.limit, 1, "limit")
             try test.expectEqual(page.offset, 1, "offset")
+        }
+        try await test.check("a page of the log has no more entries than its limit", "listPromptRequests") {
+            guard werePromptsSent else { throw test.skipped(because: "needs answered prompts") }
+            try test.expectEqual(await client.listPromptRequests(.init(limit: 1)).items.count, 1, "entries:")
         }
         for (query, limit) in [("", 25), ("?limit=0", 25), ("?limit=abc", 25), ("?limit=1000", 100), ("?limit=7", 7)] {
             try await test.check("/ai/prompt-requests\(query) is a page of \(limit)", "listPromptRequests") {

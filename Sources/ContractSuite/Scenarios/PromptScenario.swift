@@ -42,7 +42,8 @@ enum PromptScenario {
             }
         }
         try await test.check("a prompt's cronExpression is a valid spec", "createJobs") {
-            let job = try test.require(try await client.prompt(request).jobs.first, "a job configuration")
+            let job = try test.require(
+                try await client.createJobsFromPrompt(request).providers.first?.jobs.first, "a job configuration")
             let fixture = try await JobFixture(test)
             var create = fixture.job()
             create.spec = job.cronExpression
@@ -134,15 +135,20 @@ enum PromptScenario {
 
     private static func classify(_ test: TestContext) async throws(Stop) {
         let client = test.client
-        try await test.check("a request is allowed, a question is not", "classifyPrompt") {
+        let rejected = try await test.check("a request is allowed, a question is not", "classifyPrompt") {
             let yes = try await client.classifyPrompt(ClassifyRequest(prompt: sentence))
             try test.expectEqual(yes.classification?.decision, "allow", "the decision on a request")
             try test.expectEqual(yes.classification?.text, sentence, "the text")
             let no = try await client.classifyPrompt(ClassifyRequest(prompt: question, locale: "en-GB"))
             try test.expectEqual(no.classification?.decision, "reject", "the decision on a question")
-            try test.expectEqual(
-                try await client.classifyPromptIntent(ClassifyRequest(prompt: question)), no,
-                "the same at the old path:")
+            return no
+        }
+        if let rejected {
+            try await test.check("the old path classifies alike", "classifyPromptIntent") {
+                try test.expectEqual(
+                    await client.classifyPromptIntent(ClassifyRequest(prompt: question)), rejected,
+                    "the same at the old path:")
+            }
         }
         for (path, operation) in [
             ("/ai/prompt/classify", "classifyPrompt"), ("/prompt/classify", "classifyPromptIntent"),

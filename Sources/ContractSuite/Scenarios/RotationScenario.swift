@@ -10,8 +10,8 @@ enum RotationScenario {
             return test.skip("secrets are rotated", because: SkipReason.noAdmin)
         }
         // Even the invalid requests are skipped, because a server that wrongly accepted one would rotate its secrets.
-        guard test.callers.mayHarm else {
-            return test.skip("secrets are rotated", "rotateSecret", because: SkipReason.harmful)
+        if let reason = test.permissions.objection(to: .cluster) {
+            return test.skip("secrets are rotated", "rotateSecret", because: reason)
         }
         for (title, body, word) in [
             ("without the old key", [:], "oldSecretKey"), ("with an empty key", ["oldSecretKey": ""], "oldSecretKey"),
@@ -25,7 +25,10 @@ enum RotationScenario {
         }
         try await test.check("credentials still authenticate after a rotation", "rotateSecret") {
             let counts = try await admin.rotateSecret(oldSecretKey: String(repeating: "0f", count: 32))
-            try test.expect(counts.credentialsRotated > 0, "credentials", found: counts.credentialsRotated)
+            // The suite cannot know the old key, and a real server rotates nothing with a wrong one.
+            try test.expect(
+                counts.credentialsRotated > 0 || !test.permissions.isMock, "credentials",
+                found: counts.credentialsRotated)
             _ = try await test.client.listProjects()
         }
         try await test.check(

@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -26,7 +27,9 @@ enum ScheduleScenario {
 
     private static func success(_ party: Caller, _ test: TestContext) async throws(Stop) {
         let client = party.client
-        try await test.check("scheduling creates the project and a job for the only executor", "scheduleFromPrompt") {
+        let first = try await test.check(
+            "scheduling creates the project and a job for the only executor", "scheduleFromPrompt"
+        ) {
             let executor = try await client.registerLocalExecutor(
                 LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
             let asked = request(test)
@@ -43,7 +46,9 @@ enum ScheduleScenario {
             let again = try await client.scheduleFromPrompt(asked)
             try test.expectEqual(again.projectCreated, false, "projectCreated the second time:")
             try test.expectEqual(again.project?.id, result.project?.id, "the same project:")
+            return read
         }
+        if let first { try await inputs(first, party, test) }
         try await test.check("a pinned executor is taken, unless it is unknown", "scheduleFromPrompt") {
             let second = try await client.registerLocalExecutor(
                 LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
@@ -55,6 +60,37 @@ enum ScheduleScenario {
             asked.executorID = RowID.unknown
             try await test.refused(404, "999999999") { () throws(Scheduler0Error) in
                 try await client.scheduleFromPrompt(asked)
+            }
+        }
+    }
+
+    private static func inputs(_ first: Job, _ party: Caller, _ test: TestContext) async throws(Stop) {
+        try await test.check(
+            "a schedule stores its timezone, its author and the project's description", "scheduleFromPrompt"
+        ) {
+            try test.expectEqual(first.timezone, "Europe/Berlin", "timezone")
+            try test.expectEqual(first.createdBy, test.author, "createdBy")
+            try test.expectEqual(
+                await party.client.getProject(first.projectID).description, "from a sentence", "description")
+        }
+        var asked = request(test)
+        asked.executorID = first.executorID
+        asked.projectID = first.projectID
+        try await test.check("a schedule goes into the project that projectId names", "scheduleFromPrompt") {
+            try test.expectEqual(
+                await party.client.scheduleFromPrompt(asked).jobs.first?.projectID, first.projectID, "projectId")
+        }
+        for kind in ["project", "executor"] {
+            try await test.check("a schedule cannot use another account's \(kind)", "scheduleFromPrompt") {
+                let foreign = try await JobFixture(test)
+                var asked = asked
+                if kind == "project" { asked.projectID = foreign.project } else { asked.executorID = foreign.executor }
+                do {
+                    _ = try await party.client.scheduleFromPrompt(asked)
+                } catch Scheduler0Error.refused(let refusal) where [400, 403, 404].contains(refusal.status) {
+                    return
+                }
+                throw Mismatch(expected: "an error for another account's ID", found: "201", about: .ownRows)
             }
         }
     }
@@ -84,6 +120,7 @@ enum ScheduleScenario {
                 // The request names a valid executor, so that only the field under test is wrong.
                 var body = body.objectValue ?? [:]
                 body["executorId"] = .int(executor)
+                body["project"] = ["name": .string(test.unique())]
                 let answer = try await test.raw("POST", "/ai/schedule", .object(body), as: .client(party.client))
                 try test.expect(answer, status: status, word)
             }

@@ -59,7 +59,7 @@ enum ScopeScenario {
         try await test.check("a key without scope admin cannot grant it", "createCredential") {
             try await test.refused(403, "admin") { () throws(Scheduler0Error) in
                 try await test.home.client.createCredential(
-                    CredentialCreate(createdBy: test.author, scopes: [.read, .admin]))
+                    CredentialCreate(createdBy: test.author, scopes: [.read, .admin], expiresInSeconds: 300))
             }
         }
         guard let admin = test.callers.admin else {
@@ -67,7 +67,7 @@ enum ScopeScenario {
         }
         try await test.check("an operator or admin grants scope admin", "createCredential") {
             let made = try await admin.createCredential(
-                CredentialCreate(createdBy: test.author, scopes: [.admin]))
+                CredentialCreate(createdBy: test.author, scopes: [.admin], expiresInSeconds: 300))
             if let secret = made.secret { test.recorder.keepSecret(secret, "the secret of a credential, shown again") }
             try test.expectEqual(made.scopes, [.admin], "scopes")
             try await admin.deleteCredential(made.id, deletedBy: "contract suite")

@@ -29,6 +29,7 @@ enum SendTimeScenario {
             let second = try await test.client.suggestSendTimes(request)
             try test.expectEqual(second.suggestions, first.suggestions, "suggestions")
         }
+        try await SendTimeInputs.check(test)
         for (body, code) in [
             ([:], "MISSING_RECIPIENTS"), (["recipients": []], "MISSING_RECIPIENTS"),
             (["recipients": [["id": "a"]]], "MISSING_TIMEZONE"),

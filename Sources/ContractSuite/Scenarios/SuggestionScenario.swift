@@ -26,8 +26,9 @@ enum SuggestionScenario {
             try test.expectEqual(analysis.obligations.first?.suggestionID, found.id, "the obligation's suggestion")
         }
         try await test.check("the old path returns the same suggestions", "analyzeConversation") {
-            let new = try await test.client.analyzeSuggestions(conversation)
+
             let old = try await test.client.analyzeConversation(conversation)
+            let new = try await test.client.analyzeSuggestions(conversation)
             try test.expectEqual(old.suggestions, new.suggestions, "suggestions")
             try test.expectEqual(old.obligations, new.obligations, "obligations")
         }

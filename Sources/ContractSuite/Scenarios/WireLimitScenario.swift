@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0Client
 import WireJSON
 
@@ -12,6 +13,9 @@ enum WireLimitScenario {
         let padding = HeaderField("X-Padding", String(repeating: "a", count: 100_000))
         try await limit(431, "a head of 100 kB is refused", test) {
             try await test.oversized("GET", "/projects", headers: [padding])
+        }
+        try await test.check("the server still responds after oversized requests", "getHealth") {
+            try test.expect(try await test.raw("GET", "/healthcheck"), status: 200)
         }
     }
 
@@ -28,6 +32,10 @@ enum WireLimitScenario {
         guard answer.json?["success"] != nil else {
             return test.skip(
                 name, because: "a gateway rejects the request before it reaches the server: \(answer.status)")
+        }
+        if !test.permissions.isMock, answer.status != status, answer.status < 500 {
+            return test.skip(
+                name, because: "the server has no such limit, which is optional: it returns \(answer.status)")
         }
         try await test.check(name) { try test.expect(answer, status: status) }
     }

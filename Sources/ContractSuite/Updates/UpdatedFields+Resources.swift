@@ -77,7 +77,7 @@ extension UpdatedFields {
             return "/jobs/\(try test.require(await test.made(by: test.client, [job]).first?.id, "a job"))"
         } change: { field, stored in
             switch field {
-            case "projectId": Change(value: .int(try await test.project("second").id))
+            case "projectId": Change(value: .int(try await test.project("second").id), isOptional: true)
             case "executorId": Change(value: .int(try await test.localExecutor(of: test.client)))
             // The zone and its offset are stored together. Read in source: server-behaviour 4.4.
             case "timezone": Change(value: "Africa/Abidjan", companions: ["timezoneOffset": 60])

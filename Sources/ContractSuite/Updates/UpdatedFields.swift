@@ -12,6 +12,8 @@ struct UpdatedFields {
         var companions: JSONObject = [:]
         /// A secret is never read back, or only as a mask.
         var isSecret = false
+        /// Whether the document also lets a server keep the old value.
+        var isOptional = false
     }
 
     let test: TestContext
@@ -37,7 +39,7 @@ struct UpdatedFields {
             }
             guard let result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
-                try ConsistencyScenario.compare(
+                try test.compare(
                     result.after, result.before, "the other fields to stay", result.source,
                     except: result.changed + Self.traces)
             }
@@ -68,7 +70,7 @@ struct UpdatedFields {
             if path.hasSuffix("settings") { try test.expectEqual(stored, "•", field) }
         } else if let date = change.value.instant {
             try test.expectEqual(stored.instant, date, field)
-        } else {
+        } else if !change.isOptional || stored != before.field(field) {
             try test.expectEqual(stored, change.value, field)
         }
         return (before, after, [field] + change.companions.keys, response.source)

@@ -109,7 +109,7 @@ public final class Differences {
     func forgetRequest() { pending = nil }
 
     /// Counts and returns the request's differences whose condition holds for `status`, each name once.
-    func endRequest(status: Int) -> [Difference] {
+    func endRequest(status: Int, isCounted: Bool = true) -> [Difference] {
         guard let noted = pending else { return [] }
         pending = nil
         var reported: [Difference] = []
@@ -117,7 +117,7 @@ public final class Differences {
             if reported.contains(where: { $0.name == difference.name }) { continue }
             reported.append(difference)
         }
-        add(reported.map { Entry(difference: $0, count: 1, request: nil) })
+        if isCounted { add(reported.map { Entry(difference: $0, count: 1, request: nil) }) }
         return reported
     }
 
@@ -197,9 +197,9 @@ extension Differences {
     }
 
     /// Ends the request, and adds its differences to the response and its `X-Mock-Differs` header.
-    func mark(_ response: HTTPResponse) -> HTTPResponse {
+    func mark(_ response: HTTPResponse, to request: HTTPRequest) -> HTTPResponse {
         var response = response
-        response.differences = endRequest(status: response.status)
+        response.differences = endRequest(status: response.status, isCounted: !request.isFromContractSuite)
         if !response.differences.isEmpty {
             response.headers.append(("X-Mock-Differs", response.differences.map(\.name).joined(separator: ", ")))
         }

@@ -9,7 +9,7 @@ extension World {
     package func handle(_ request: APIRequest, wall: Instant) -> HandlerResult {
         tick(wall: wall)
         defer { engine.catchUp() }
-        return withFaults(request) { api in notingDifferences { api.serve(request) } }
+        return withFaults(request) { api in notingDifferences(of: request) { api.serve(request) } }
     }
 
     /// The response to a request whose wait has timed out.
@@ -24,7 +24,7 @@ extension World {
     }
 
     /// Calls `serve`, and adds to its response the differences from the real server that the request triggered.
-    private func notingDifferences(_ serve: () -> HandlerResult) -> HandlerResult {
+    private func notingDifferences(of request: APIRequest, _ serve: () -> HandlerResult) -> HandlerResult {
         shared.differences.beginRequest()
         let result = serve()
         guard case .response(let response) = result else {
@@ -32,7 +32,7 @@ extension World {
             shared.differences.forgetRequest()
             return result
         }
-        return .response(shared.differences.mark(response))
+        return .response(shared.differences.mark(response, to: request.call))
     }
 
     private func withFaults(_ request: APIRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {

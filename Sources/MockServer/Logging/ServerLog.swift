@@ -48,7 +48,7 @@ struct ServerLog: WorldObserver {
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
         let line = "webhook \(delivery.method) \(SecretMask.masked(url: delivery.url)): \(outcome)\(fault)"
         let metadata = metadata(jobs: delivery.cause.jobs)
-        if outcome.succeeded {
+        if outcome.succeeded || delivery.isForContractSuite {
             logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)
         } else if let line = repeats.line(line) {
             logger.warning("\(line)", metadata: metadata)

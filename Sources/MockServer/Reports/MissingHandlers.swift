@@ -21,7 +21,7 @@ final class MissingHandlers: Sendable {
     func note(_ completed: CompletedDelivery, report: (Finding) -> ReportedFinding) {
         let delivery = completed.delivery
         let outcome = completed.delivered.outcome
-        guard !delivery.isForSink, delivery.fault?.end == nil else { return }
+        guard !delivery.isForSink, !delivery.isForContractSuite, delivery.fault?.end == nil else { return }
         let route = "\(delivery.method) \(delivery.url.prefix { $0 != "?" })"
         state.withLock { state in
             if case .answered(let status) = outcome, status == 404 || status == 405 {

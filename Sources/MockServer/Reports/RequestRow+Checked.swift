@@ -64,7 +64,7 @@ extension RequestRow {
         let checked =
             lacksPrefix
             ? checker.checkOutsideAPI(exchange) : checker.checkRequest(exchange, match: request.match, json: json)
-        guard checked.hasFindings, isFromContractSuite else { return checked }
+        guard checked.hasFindings, call.isFromContractSuite else { return checked }
         return CheckedExchange(
             operation: checked.operation, unchecked: "requests that the contract suite made invalid on purpose")
     }
@@ -72,9 +72,6 @@ extension RequestRow {
     /// This is nil if no response was sent.
     var sentStatus: Int? { status == 0 ? nil : status }
 
-    var isFromContractSuite: Bool {
-        call.headers["User-Agent"] == "scheduler0-mock/\(mockServerVersion)"
-    }
 }
 
 extension IgnoredInput {

@@ -56,7 +56,7 @@ final class WorldReports: WorldObserver {
             for report in reports { report.count(counted, status: row.sentStatus) }
             for finding in findings { add(finding, to: reports, of: test) }
         }
-        guard !row.isFromContractSuite else { return }
+        guard !row.call.isFromContractSuite else { return }
         if let finding = request.oldPathFinding { add(finding) }
         server.redirectedWrites.note(row, request, in: world, report: add)
     }

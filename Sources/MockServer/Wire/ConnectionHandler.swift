@@ -38,6 +38,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     private let connection: AcceptedConnection
     private let executor: LoopExecutor
     private let respond: Respond
+    private var onOversized: (@Sendable (HTTPRequest) -> Void)?
 
     var phase = Phase.idle {
         didSet {
@@ -81,7 +82,8 @@ final class ConnectionHandler: ChannelDuplexHandler {
 
     /// Adds NIO's HTTP parser and a new `ConnectionHandler` to an accepted connection.
     static func install(
-        in channel: any Channel, _ connection: AcceptedConnection, _ limits: WireLimits, _ respond: @escaping Respond
+        in channel: any Channel, _ connection: AcceptedConnection, _ limits: WireLimits, _ respond: @escaping Respond,
+        _ onOversized: (@Sendable (HTTPRequest) -> Void)? = nil
     ) throws {
         var decoderLimits = NIOHTTPDecoderLimitConfiguration()
         decoderLimits.maxHeaderFieldSize = limits.headFieldBytes
@@ -95,7 +97,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
             withPipeliningAssistance: false, withServerUpgrade: nil, withErrorHandling: false,
             withOutboundHeaderValidation: true, withEncoderConfiguration: encoding,
             withDecoderLimitConfiguration: decoderLimits)
-        try pipeline.addHandler(ConnectionHandler(connection, limits, channel.eventLoop, respond))
+        let handler = ConnectionHandler(connection, limits, channel.eventLoop, respond)
+        handler.onOversized = onOversized
+        try pipeline.addHandler(handler)
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
@@ -204,7 +208,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
         case .complete(var request, let keepAlive):
             request.usesTLS = connection.usesTLS
             start(request, keepAlive: keepAlive)
-        case .refuse(let wireError): refuse(wireError)
+        case .refuse(let wireError):
+            if case .bodyTooLarge = wireError, let request = assembler.request { onOversized?(request) }
+            refuse(wireError)
         }
     }
 

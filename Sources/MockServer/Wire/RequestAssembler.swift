@@ -26,6 +26,11 @@ struct RequestAssembler {
         self.stateLimitBytes = stateLimitBytes
     }
 
+    /// The current request, as far as it has arrived.
+    var request: HTTPRequest? {
+        head.map { HTTPRequest(method: $0.method.rawValue, target: $0.uri, headers: Array($0.headers), body: body) }
+    }
+
     mutating func add(_ part: HTTPServerRequestPart) -> Decision {
         switch part {
         case .head(let head):
@@ -34,13 +39,11 @@ struct RequestAssembler {
             return Self.examine(head, bodyLimitBytes: limit(of: head))
         case .body(let bytes): return take(bytes)
         case .end:
-            guard let head else { return .refuse(.malformed("a body without headers")) }
+            guard let head, var request else { return .refuse(.malformed("a body without headers")) }
             defer {
                 self.head = nil
                 forgetBody()
             }
-            var request = HTTPRequest(
-                method: head.method.rawValue, target: head.uri, headers: Array(head.headers), body: body)
             request.file = file
             // The parser stops at the end of a request that asks for another protocol, so nothing can follow it.
             let asksForOtherProtocol = head.method == .CONNECT || head.headers.contains(name: "Upgrade")

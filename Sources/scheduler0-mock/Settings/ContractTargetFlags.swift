@@ -16,7 +16,7 @@ struct ContractTargetFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "The API key's account ID. With an operator login, this option limits the run to that account.",
+            "The API key's account ID. With any login, this option limits the run to that account.",
             valueName: "number"))
     var accountID: Int64?
 

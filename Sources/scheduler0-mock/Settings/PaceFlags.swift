@@ -6,7 +6,8 @@ import MockServer
 struct PaceFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The longest wait for a response, an async task or a run that is due. (default: 60)", valueName: "seconds"))
+            "The longest wait for a response or a run that is due. An async task gets at least 60. (default: 60)",
+            valueName: "seconds"))
     var timeout: Seconds?
 
     @Option(help: ArgumentHelp("Maximum number of requests per second.", valueName: "number"))

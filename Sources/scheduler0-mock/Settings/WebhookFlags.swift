@@ -46,8 +46,11 @@ struct WebhookFlags: ParsableArguments {
                 limits.stateBytes = limits.bodyBytes
                 try await listener.serve(limits: limits) { request in
                     let status = inbox.receive(
-                        method: request.sentMethod, path: request.path, headers: request.headers, body: request.body)
+                        method: request.sentMethod, target: request.target, headers: request.headers, body: request.body
+                    )
                     return HTTPResponse(status: status, body: .empty)
+                } onOversized: { head in
+                    inbox.receive(method: head.sentMethod, target: head.target, headers: head.headers, body: nil)
                 }
                 return (inbox, listener)
             } catch {

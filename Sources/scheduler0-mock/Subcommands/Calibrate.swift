@@ -31,10 +31,13 @@ struct Calibrate: ParsableCommand {
         completion: .file())
     var check: String?
 
+    @Flag(help: "Also run the probes that spend executions of your own account.")
+    var runJobs = false
+
     @Flag(
         help: """
-            Also run probes that spend AI credits or execution quota, crash a request handler, or request changes of \
-            cluster membership.
+            Only for a cluster that can be thrown away: also run probes that spend AI credits, crash a request handler \
+            or, without --account-id, request changes of cluster membership.
             """)
     var mayHarm = false
 
@@ -69,6 +72,7 @@ struct Calibrate: ParsableCommand {
     private func calibration(_ environment: Environment) throws -> Calibration {
         var options = try pace.options(environment)
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
+        options.runsJobs = try environment.isSet(runJobs, "run-jobs")
         let suite = Suite(
             target: try server.target(environment), options: options,
             document: try APIDocument.forCommand().contract, wall: { WallClock().now })
@@ -80,6 +84,8 @@ struct Calibrate: ParsableCommand {
             }
         }.report
     }
+
+    private static let needsPrompt = "needs a successful prompt, with --may-harm on a cluster that can be thrown away"
 
     private static func decided(_ calibration: Calibration) -> [(name: String, isPresent: Bool)] {
         Quirk.allCases.map(\.name).sorted().compactMap { name in
@@ -103,7 +109,7 @@ struct Calibrate: ParsableCommand {
             lines += group.map { "\(cell($0, width))\(cell(word(state), 9))\(calibration.result(for: $0).reason)" }
             counts.append("\(group.count) \(word(state))")
         }
-        let level = calibration.apiLevel ?? "undecided (needs a successful prompt, with --may-harm)"
+        let level = calibration.apiLevel ?? "undecided (\(needsPrompt))"
         return "\(lines.joined(separator: "\n"))\n\n\(counts.joined(separator: ", ")); API level \(level)\n"
     }
 
@@ -135,7 +141,7 @@ struct Calibrate: ParsableCommand {
             changed.append("apiLevel")
             messages.write("changed: apiLevel was \(was), is now \(now)\n")
         } else if file.apiLevel != nil, calibration.apiLevel == nil {
-            messages.write("not verified: apiLevel: needs a successful prompt, with --may-harm\n")
+            messages.write("not verified: apiLevel: \(needsPrompt)\n")
         }
         for (name, was) in file.quirks.sorted(by: { $0.key < $1.key }) {
             let result = calibration.result(for: name)

@@ -18,7 +18,7 @@ struct Contract: ParsableCommand {
             With the operator's login or a key with scope admin, the suite runs in accounts of its own. With another key \
             it runs in the given account and lists the checks it skipped.
             Violations with the same cause are reported as one finding. Those in a baseline do not fail the run.
-            Exit codes: 0 no violations, 1 violations, 2 the server could not be checked, 130 interrupted.
+            Exit codes: 0 no violations, 1 violations, 2 nothing could be checked, 130 interrupted.
             """)
 
     @OptionGroup(title: "Server")
@@ -60,11 +60,14 @@ struct Contract: ParsableCommand {
     @Option(help: ArgumentHelp("Seed for scenario order and test data. (default: 0)", valueName: "number"))
     var seed: UInt64?
 
+    @Flag(help: "Let jobs run in your own account, which spends some of its executions.")
+    var runJobs = false
+
     @Flag(
         help: """
-            Also run destructive checks: rotate secrets, restore backups, remove cluster nodes, exhaust quotas, \
-            send requests that can crash a handler, and use the executions and delete the old log rows of your own \
-            account. By default they run only if the API under test is proven to be this mock.
+            Only for a cluster that can be thrown away: also rotate secrets, restore a backup, exhaust quotas, crash \
+            request handlers, and finally end the node. With --account-id, nothing that changes the cluster is sent. \
+            Against this mock, all of that runs without the option.
             """)
     var mayHarm = false
 
@@ -143,7 +146,12 @@ struct Contract: ParsableCommand {
         options.failsFast = try environment.isSet(failFast, "fail-fast")
         if let value = try environment.value(seed, "seed") { options.seed = value }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
-        if try environment.isSet(mayHarm, "may-harm") { options.mayHarm = true }
+        options.mayHarm = try environment.isSet(mayHarm, "may-harm")
+        options.runsJobs = try environment.isSet(runJobs, "run-jobs")
+        // A terminal shows each check on a line that is overwritten.
+        if !Standard.error.isTerminal {
+            options.announce = { Standard.error.write("scheduler0-mock: contract: \($0)\n") }
+        }
         return options
     }
 

@@ -62,7 +62,7 @@ extension JobRuns {
         if !isPaid, costsMoreOnRealServer(run, real) { noteUnpaidAttempt(of: run) }
         guard isRetried else { return nil }
         // Even the first retry differs, in its time or in what is logged.
-        if run.attempt == 0 { api.report(.retriesOfRetries, real.difference) }
+        if run.attempt == 0, try !isOfContractSuite(run) { api.report(.retriesOfRetries, real.difference) }
         if !run.job.isActive, !real.endsAttempt { RunWarnings(api: api, db: db).reportRetries(of: run.jobID) }
         return Retries.pause
     }

@@ -1,0 +1,79 @@
+import ContractReport
+import HTTPSyntax
+import OpenAPIContract
+import Scheduler0API
+import Scheduler0Client
+import Synchronization
+import WireJSON
+
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
+/// The rules that apply to every response.
+extension Recorder {
+    func note(_ exchange: RecordedExchange, isDocumented: Bool) {
+        let checked = isDocumented ? checker.check(exchange) : CheckedExchange(operation: nil)
+        let json = isDocumented ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
+        let fault = RateLimit.fault(of: exchange)
+        state.withLock { state in
+            state.report.exchangeCount += 1
+            state.last = Recorded(exchange: exchange, operationID: checked.operation?.id, json: json)
+            if let operation = checked.operation, state.routes.note(exchange, of: operation.id) {
+                state.seen.skipReason = SkipReason.missingRoute
+                return
+            }
+            if exchange.isRejectedHead, !state.permissions.isMock {
+                state.seen.skipReason = "the server does not allow HEAD, which is optional"
+                return
+            }
+            state.seen.exhaustion = state.seen.exhaustion ?? Self.exhaustion(exchange.status, json)
+            if let operation = checked.operation, let status = exchange.status {
+                state.report.coverage.record(operationID: operation.id, status: status, body: json)
+                state.report.coverage.record(checked.input, operationID: operation.id)
+                state.report.addUnchecked(in: checked)
+                if status == 403 { noteRefusal(exchange, operation, &state) }
+            }
+            let suspect = (fault ?? (exchange.method == "GET" ? state.hiddenCache : nil)).map {
+                Finding(operationID: checked.operation?.id, exchange: exchange, fault: $0)
+            }
+            state.seen.suspect = state.seen.suspect ?? suspect
+            // A cached response may be stale or meant for another caller, so it says nothing about the server.
+            if exchange.method == "GET", let suspect, case .cached = suspect.fault { return }
+            if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
+            // The suite sends invalid requests on purpose, so only findings about responses count.
+            state.seen.findings += Finding.joiningRenamedField(checked.responseFindings(exchange))
+            for expectation in [
+                checked.operation.flatMap { Ownership.violation(of: exchange, $0, json, state.guarded) },
+                Self.shown(state.secrets, in: exchange.responseBody.bytes),
+            ].compactMap(\.self) {
+                state.seen.findings.append(
+                    Finding(operationID: checked.operation?.id, exchange: exchange, expectation: expectation))
+            }
+        }
+    }
+
+    private static func exhaustion(_ status: Int?, _ json: JSON?) -> String? {
+        let message = json?["data"]?.stringValue ?? ""
+        if status == 402, message.contains("credit") { return SkipReason.noCredit }
+        return status == 429 && message.contains("monthly AI") ? SkipReason.noAIQuota : nil
+    }
+
+    private func noteRefusal(_ exchange: RecordedExchange, _ operation: OpenAPIContract.Operation, _ state: inout State)
+    {
+        let key = exchange.requestHeaders["X-API-Key"]
+        guard let excused = state.excused, let scope = operation.scope, excused.scopes.contains(scope),
+            key == excused.key
+        else { return }
+        state.seen.missingScope = scope
+    }
+
+    private static func shown(_ secrets: [Secret], in body: [UInt8]) -> Finding.Expectation? {
+        let text = String(decoding: body, as: UTF8.self)
+        return secrets.first { strstr(text, $0.value) != nil }.map {
+            .init(expected: "no secret in the answer", found: $0.name, about: .secret($0.name))
+        }
+    }
+}

@@ -1,0 +1,51 @@
+import CivilTime
+import ContractReport
+import OpenAPIContract
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// An account in which nothing happens. Whatever it can read must stay the same while another account writes.
+struct Bystander: Sendable {
+    private let caller: Caller
+    private let test: TestContext
+    private var reads: [(operation: Operation, path: String, before: JSON)] = []
+
+    /// Reads every operation that describes one account, or returns nil if the set-up fails.
+    static func watching(_ test: TestContext) async throws(Stop) -> Bystander? {
+        guard let admin = test.callers.admin, let accounts = test.callers.accounts else { return nil }
+        return try await test.check("an account without rows can be read") {
+            let caller = try await test.caller(in: accounts.account(for: .features), by: admin)
+            var bystander = Bystander(caller: caller, test: test)
+            let now =
+                try await caller.client.getCredential(caller.credentialID).dateCreated?.instant ?? test.recorder.wall()
+            for operation in test.document.operations where operation.method == "GET" && !operation.isDeprecated {
+                let isList = operation.needsAccount && !operation.pathTemplate.contains("{")
+                guard isList || operation.pathTemplate.hasPrefix("/accounts/{id}") else { continue }
+                let path = operation.path(id: String(caller.account), around: now.rfc3339())
+                if let before = await bystander.reader.get(path), before.status == 200 {
+                    bystander.reads.append((operation, path, before.data))
+                }
+            }
+            return bystander
+        }
+    }
+
+    private var reader: RowReader {
+        RowReader(recorder: test.recorder, account: String(caller.account), timeout: test.options.timeout)
+    }
+
+    /// - Parameter subject: What the other account has added meanwhile, such as `rows`.
+    func checkThatNothingChanged(by subject: String) async throws(Stop) {
+        for (operation, path, before) in reads {
+            try await test.check("\(operation.id) does not count another account's \(subject)", operation.id) {
+                let client = operation.scope == .admin ? test.callers.admin ?? caller.client : caller.client
+                let after = try test.expect(await test.raw("GET", path, as: .client(client)), status: 200).data
+                let changed = (after.objectValue?.keys ?? []).filter { after[$0] != before[$0] }
+                try test.expect(
+                    changed.isEmpty, "no change in an account while only another one writes",
+                    found: "that \(changed.joined(separator: ", ")) changed", about: .ownRows)
+            }
+        }
+    }
+}

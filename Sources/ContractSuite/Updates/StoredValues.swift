@@ -1,0 +1,70 @@
+import ContractReport
+import Scheduler0API
+import WireJSON
+
+/// Creates a row with values such as users send, and expects to read each of them back unchanged.
+struct StoredValues {
+    private let test: TestContext
+    private let operationID: String
+    private let values: JSONObject
+    /// Creates the row, and returns its path.
+    private let create: (JSON) async throws -> String
+
+    private static let text: JSON = "It's \"50 %\" <of> a\\b & ünï 漢字 🙂"
+
+    static func webhookExecutor(_ test: TestContext) -> StoredValues {
+        let values: JSONObject = [
+            "type": "webhook_url", "webhookMethod": "DELETE", "description": text, "tags": ["Zone: EU", "a,b", "é"],
+            "webhookUrl": .string("\(TestContext.deadURL)/Hooks/a%20b/?Tenant=7&next=%2Fdone"),
+        ]
+        return executor(values, "createExecutor", "/executors", test)
+    }
+
+    /// The real server ignores the `description` and the `tags` of a registration.
+    static func localExecutor(_ test: TestContext) -> StoredValues {
+        let values: JSONObject = ["command": "sh -c 'echo \"$HOME\" && true' >/dev/null", "workingDir": "/srv/My App"]
+        return executor(values, "registerLocalExecutor", "/local-executors", test)
+    }
+
+    static func job(_ fixture: JobFixture, _ test: TestContext) -> StoredValues {
+        let values: JSONObject = [
+            "spec": "0 */15 9-17 * JAN,JUL MON-FRI", "timezone": "America/Argentina/Buenos_Aires",
+            "timezoneOffset": -10_800,
+            "data": .string(
+                "{\"z\": 9007199254740993, \"a\": 1.50, \"note\": \(text.text), \"pad\": \"\(String(repeating: "x", count: 2_500))\"}\n\t"
+            ),
+        ]
+        return StoredValues(test: test, operationID: "createJobs", values: values) { body in
+            var job = fixture.job(data: body["data"]?.stringValue)
+            job.spec = body["spec"]?.stringValue
+            job.timezone = body["timezone"]?.stringValue ?? ""
+            job.timezoneOffset = body["timezoneOffset"]?.intValue
+            return "/jobs/\(try test.require(await test.made(by: test.client, [job]).first, "a job").id)"
+        }
+    }
+
+    private static func executor(_ values: JSONObject, _ operationID: String, _ path: String, _ test: TestContext)
+        -> StoredValues
+    {
+        let marks: JSONObject = ["name": .string("Über \(test.unique())"), "createdBy": .string(test.author)]
+        return StoredValues(test: test, operationID: operationID, values: JSONObject(marks.members + values.members)) {
+            body in
+            let response = try test.expect(await test.raw("POST", path, body), status: 201)
+            return "/executors/\(try test.require(CreatedRows.id(of: response.data), "an id"))"
+        }
+    }
+
+    func check() async throws(Stop) {
+        let stored = try await test.check("\(operationID) accepts everyday values", operationID) {
+            try await test.expect(test.raw("GET", create(.object(values))), status: 200).data
+        }
+        guard let stored else { return }
+        for (field, value) in values {
+            try await test.check("\(operationID) stores \(field) as it was sent", operationID) {
+                try test.expect(
+                    stored[field] == value, "the \(field) that was sent", found: stored.field(field),
+                    about: .value(field))
+            }
+        }
+    }
+}

@@ -1,0 +1,12 @@
+import HTTPSyntax
+package import MockEngine
+
+// The contract suite provokes errors and differences on purpose, so the mock does not warn about its traffic.
+
+extension HTTPRequest {
+    package var isFromContractSuite: Bool { headers["User-Agent"]?.hasPrefix("scheduler0-mock/") == true }
+}
+
+extension Delivery {
+    package var isForContractSuite: Bool { url.contains("/scheduler0-contract-suite") }
+}
