@@ -65,8 +65,8 @@ extension Quirk {
         case .idleJobsStayIdle:
             QuirkFacts(
                 [78], "A reactivated job runs again.",
-                server: "A job that was created inactive, or became due while it was inactive or had a local "
-                    + "executor, does not run until the server restarts.",
+                server: "A job that has ended, was created inactive, or became due while it was inactive or had "
+                    + "a local executor, does not run until the server restarts.",
                 instead: "Create a new job instead of reactivating an inactive one.")
         case .retriesOfRetries:
             QuirkFacts(
@@ -614,7 +614,8 @@ extension Quirk {
                 [126], "A job does not run after its endDate.",
                 server: "endDate is checked only after an attempt, so the job runs once more unless it ends exactly "
                     + "on a run. No attempt follows one that ends after endDate.",
-                instead: "Set endDate to the exact time of the last run. To end a job sooner, delete it.")
+                instead: "Set endDate to the exact time of the last run, in whole seconds. "
+                    + "To end a job sooner, delete it.")
         case .attemptsKeepTheirRequest:
             QuirkFacts(
                 [127], "Pausing, deleting or changing a job affects its next retry.",

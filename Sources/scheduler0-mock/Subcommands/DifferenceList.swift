@@ -38,6 +38,8 @@ struct DifferenceList: ParsableCommand {
         A *quirk* is a known way in which the real server deviates from its API documentation. By default the mock
         follows the documentation and reports a *difference* when a quirk would have changed the outcome: in the
         `X-Mock-Differs` header, in `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
+        Some advice, such as an idempotent receiver, is nothing that the mock can see. Once you follow it,
+        [accept the difference](python.md#accept-a-difference).
 
         ## Differences that lose jobs or data
 

@@ -138,7 +138,10 @@ enum Executions {
             rows += try unloggedLocalJobs(where: "account_id = ?", [account], request)
         }
         let message = "the real server sets the \(active) active jobs of the account inactive"
-        guard account != Accounts.systemID, left > month - rows,
+        // A warning is about the real server's count, which is never renewed.
+        let deficit =
+            request.has(.cleanupRetiresJobs) ? 0 : request.api.quirkState.fewerExecutions.count(account: account)
+        guard account != Accounts.systemID, Int128(left) - Int128(deficit) > month - rows,
             active > 0 || request.api.hasAsObserved(.cleanupRetiresJobs),
             request.api.isOnElseReport(.cleanupRetiresJobs, message)
         else { return }

@@ -146,7 +146,7 @@ struct Planner {
     }
 
     /// The real server's time for a recurring job's first run, and the quirk that selects that time.
-    private func firstRunOnRealServer(of job: StoredJob) -> (Quirk, Instant)? {
+    func firstRunOnRealServer(of job: StoredJob) -> (Quirk, Instant)? {
         guard job.lastRun == nil,
             let onRealServer = timetable(of: job).firstOnRealServer(from: now, created: job.dateCreated)
         else {

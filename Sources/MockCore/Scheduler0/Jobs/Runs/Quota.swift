@@ -138,6 +138,8 @@ struct RealQuotaDeficit {
         counts[account] = (Int64(clamping: sum), quirk)
     }
 
+    func count(account: Int64) -> Int64 { counts[account]?.count ?? 0 }
+
     /// Reports a difference if the real server would return another execution count for this account.
     func reportCount(_ api: Scheduler0, account: Int64, left: Int64) {
         guard let fewer = counts[account], fewer.count < 0 || fewer.count > 0 && left > 0 else { return }

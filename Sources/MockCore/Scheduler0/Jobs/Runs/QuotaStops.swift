@@ -18,18 +18,20 @@ struct QuotaStops {
         let now = api.engine.clock.now
         let waiting = Set(try Schedules(engine: api.engine, db: db, source: JobRuns.number).waiting())
         let active = try db.all(
-            "SELECT id, spec <> '' FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
+            "SELECT id, spec <> '', end_date FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
             [account]
-        ) { (id: $0[0] as Int64, recurs: $0[1] as Bool) }
+        ) { (id: $0[0] as Int64, recurs: $0[1] as Bool, end: $0[2] as Instant?) }
         // A one-time job whose run has begun misses no run, so it does not count as stopped.
         let jobs = active.filter { $0.recurs || waiting.contains($0.id) }
         for job in jobs { try db.run("INSERT OR REPLACE INTO quota_stops VALUES (?, ?)", [job.id, now]) }
         try AccountJobs(api: api, db: db, account: account).deactivate(
             markingAll: api.quirks.contains(.quotaCheckedAfterAttempt))
         guard !jobs.isEmpty else { return }
-        api.report(
-            .quotaCheckedAfterAttempt,
-            "the real server makes one more attempt before it can stop the jobs of account \(account)")
+        if jobs.contains(where: { $0.end.map { $0 > now } ?? true }) {
+            api.report(
+                .quotaCheckedAfterAttempt,
+                "the real server makes one more attempt before it can stop the jobs of account \(account)")
+        }
         api.shared.hints.append(
             "the execution quota stopped \(Self.describe((account, Int64(jobs.count), now))); start the server with "
                 + "--execution-quota unlimited, or run 'scheduler0-mock quota unlimited' to restart them now")

@@ -30,12 +30,13 @@ struct Retries {
     /// The time that the remaining attempts take if all their calls fail.
     var remainingTime: Span { Self.pause * ((attempts - earlierAttempts - 1) * (callsPerAttempt - 1)) }
 
-    var difference: String {
+    /// - Parameter hasEnded: Whether the job is past its end, after which no other attempt begins.
+    func difference(hasEnded: Bool) -> String {
         guard callsPerAttempt > 1 else {
             return "the real server " + (attempts == 1 ? "does not retry a one-time job" : "retries without a pause")
         }
         let log = "the real server logs a failure only after \(callsPerAttempt) failed calls"
-        guard attempts > 1, ownRetryMax > 0 else { return log }
+        guard attempts > 1, ownRetryMax > 0, !hasEnded else { return log }
         let calls = callsPerAttempt + ownRetryMax * (ownRetryMax + 1)
         return "\(log), and calls the executor up to \(calls) times, not \(callsPerAttempt)"
     }
@@ -62,7 +63,9 @@ extension JobRuns {
         if !isPaid, costsMoreOnRealServer(run, real) { noteUnpaidAttempt(of: run) }
         guard isRetried else { return nil }
         // Even the first retry differs, in its time or in what is logged.
-        if run.attempt == 0, try !isOfContractSuite(run) { api.report(.retriesOfRetries, real.difference) }
+        if run.attempt == 0, try !isOfContractSuite(run) {
+            api.report(.retriesOfRetries, real.difference(hasEnded: hasEnded(run.job)))
+        }
         if !run.job.isActive, !real.endsAttempt { RunWarnings(api: api, db: db).reportRetries(of: run.jobID) }
         return Retries.pause
     }

@@ -13,7 +13,7 @@ struct RunWarnings {
 
     func report(changeOf old: StoredJob, to new: StoredJob) throws {
         if old.status == .inactive, new.status == .active { try report(activationOf: new) }
-        guard let run = try runInProgress(of: old.id) else { return }
+        guard let run = try runInProgress(of: old.id) else { return try report(extensionOf: old, to: new) }
         let changesRequest = old.data != new.data || old.executorID != new.executorID || old.retryMax != new.retryMax
         let changesTimes = old.startDate != new.startDate || old.endDate != new.endDate || old.timezone != new.timezone
         if awaitsRetry(run), changesRequest || new.status == .inactive { reportRetries(of: old.id) }
@@ -28,6 +28,16 @@ struct RunWarnings {
             guard let stays = times[0], stays != times[1] else { return }
             api.report(.plannedRunStays, "on the real server the next run stays at \(stays)")
         }
+    }
+
+    private func report(extensionOf old: StoredJob, to new: StoredJob) throws {
+        guard !old.spec.isEmpty, let end = old.endDate, let last = old.lastRun, end <= last,
+            new.endDate.map({ $0 > end }) ?? true,
+            try !Planner(api: api, db: db).isLocal(executor: new.executorID)
+        else { return }
+        api.report(
+            .idleJobsStayIdle,
+            "job \(old.id) left the real server's queue at its end, so an update does not make it run again")
     }
 
     func report(deletionOf job: Int64) throws {
