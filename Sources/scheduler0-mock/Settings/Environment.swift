@@ -80,7 +80,7 @@ struct Environment: Sendable {
     /// - Parameter help: Returns the help texts, from which the names of all options are read.
     func check(against help: () -> [String]) throws(CommandFailure) {
         let names = variables.keys.filter { $0.hasPrefix(Self.prefix) && !isServiceLink($0) }.sorted()
-        guard !names.isEmpty else { return }
+        if names.allSatisfy(Self.ofThePythonPackage.contains) { return }
         let flags = help().flatMap { $0.matches(of: /--([a-z][a-z0-9-]+)/).map { Self.variable(for: String($0.1)) } }
         let known = Set(flags + Self.ofThePythonPackage)
         for name in names where !known.contains(name) {
