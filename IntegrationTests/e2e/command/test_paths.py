@@ -1,6 +1,8 @@
 """No command writes over its input, and `~` is the home folder in every path."""
 
 import json
+import subprocess
+import sys
 
 import pytest
 from support.cluster_stand_in import KEY, mock
@@ -82,3 +84,26 @@ def test_a_file_that_an_earlier_release_put_under_a_tilde_is_found(cli, tmp_path
 @pytest.mark.parametrize("command", ["contract --webhook-listen :8099", "proxy --listen 8099"])
 def test_an_invalid_address_gets_an_example(cli, command):
     assert "such as 127.0.0.1:8099" in cli(*command.split()).stderr
+
+
+def test_a_report_to_dev_stdout_keeps_a_redirected_log(cli, tmp_path):
+    with (tmp_path / "log").open("w") as log:
+        cli("exec", "--report", "text=/dev/stdout", "--", "echo", "child", stdout=log, capture_output=False)
+    assert (tmp_path / "log").read_text().startswith("child\n") and "GREEN" in (tmp_path / "log").read_text()
+
+
+def test_two_reports_with_one_file_get_a_warning(cli):
+    assert "names x twice" in cli("exec", "--report=json=x", "--report=html=x", "--", "true").stderr
+
+
+def test_a_command_inherits_the_users_descriptors_and_not_the_servers(cli, tmp_path):
+    with (tmp_path / "a.har").open() as file:
+        listed = cli("exec", "--", "ls", "-l", "/dev/fd/", pass_fds=[file.fileno()], input="").stdout
+    assert "a.har" in listed and "socket:" not in listed
+
+
+def test_a_report_of_pytest_does_not_replace_its_profile_file(tmp_path):
+    (tmp_path / "p.json").write_text('{"profile": "server"}')
+    options = ["--scheduler0-mock-profile-file=p.json", "--scheduler0-mock-report=json=p.json"]
+    result = subprocess.run([sys.executable, "-m", "pytest", *options], cwd=tmp_path, capture_output=True, check=False)
+    assert b"it is the input of" in result.stderr and (tmp_path / "p.json").read_text() == '{"profile": "server"}'

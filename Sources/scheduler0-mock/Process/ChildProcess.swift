@@ -14,8 +14,12 @@ struct ChildProcess {
 
     let processID: pid_t
 
+    /// The descriptors that were free before the server started. It takes the lowest ones for its listeners.
+    private static let ownDescriptors = (3..<1_024 as Range<Int32>).filter { fcntl($0, F_GETFD) < 0 }
+
     /// Call this before the server starts. A request to stop then waits for the child.
     static func prepareSignals() {
+        _ = ownDescriptors
         // If SIGCHLD is ignored, the child's exit status is discarded.
         signal(SIGCHLD, SIG_DFL)
         StopRequest.postpone(includingQuit: true)
@@ -44,6 +48,8 @@ struct ChildProcess {
         var arguments = command.map { strdup($0) } + [nil]
         var variables = environment.map { strdup("\($0.key)=\($0.value)") } + [nil]
         defer { for text in arguments + variables { free(text) } }
+        // A process that outlives the command must not keep the server's port open.
+        for descriptor in Self.ownDescriptors { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         var processID: pid_t = 0
         let error = posix_spawnp(&processID, command[0], actions, &attributes, &arguments, &variables)
         guard error == 0 else {

@@ -66,7 +66,9 @@ struct OutputFile {
         do {
             if !exists {
                 try data.write(to: url, options: .atomic)
-            } else if earlier.st_mode & S_IFMT != S_IFREG || Self.isDescriptor(target) {
+            } else if Self.isDescriptor(target) {
+                try append(data)
+            } else if earlier.st_mode & S_IFMT != S_IFREG {
                 try data.write(to: url)
             } else if try !replace(earlier, with: data) {
                 try overwrite(with: data)
@@ -76,6 +78,15 @@ struct OutputFile {
             throw failure(
                 Self.isFolder(folder) ? "check permissions and free space" : "there is no directory \(folder)")
         }
+    }
+
+    /// Opening `/dev/stdout` anew would empty the log to which it is redirected, so this writes to the open descriptor.
+    private func append(_ data: Data) throws {
+        guard let match = target.wholeMatch(of: #/(?:/dev|/proc/self)/fd/(\d+)/#), let descriptor = Int32(match.1),
+            let file = fdopen(dup(descriptor), "w")
+        else { return try data.write(to: url) }
+        let written = fwrite(Array(data), 1, data.count, file)
+        guard fclose(file) == 0, written == data.count else { throw CocoaError(.fileWriteUnknown) }
     }
 
     /// Keeps the file's permissions. Returns false if its folder or its mount does not let it be replaced.

@@ -52,6 +52,12 @@ struct ReportFlags: ParsableArguments {
         _ report: Report, to destinations: [ReportDestination], _ environment: Environment
     ) throws(CommandFailure) {
         written.store(true, ordering: .relaxed)
+        for (path, sharing) in Dictionary(grouping: destinations, by: \.path) where Set(sharing.map(\.format)).count > 1
+        {
+            if let path, !path.hasPrefix("/dev/") {
+                Standard.error.write("scheduler0-mock: --report names \(path) twice; only the last format stays\n")
+            }
+        }
         var failures: [String] = []
         for destination in destinations {
             let text = destination.format.render(report)

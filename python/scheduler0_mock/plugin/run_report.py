@@ -13,7 +13,7 @@ import pytest
 
 from ..files import real_files
 from ..printing import printable
-from .options import EXEC, accepted_differences, as_list, checked_api, has_gate, is_on, option
+from .options import EXEC, RUN_SETTINGS, accepted_differences, as_list, checked_api, has_gate, is_on, option
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
@@ -109,6 +109,10 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
         from ..errors import MockError
 
         environment = {name: value for name, value in os.environ.items() if not name.startswith("SCHEDULER0_MOCK_")}
+        # The program lets no report replace an input that a variable names.
+        for source in ("environment", "commandLine"):
+            if path := config.stash.get(RUN_SETTINGS, {}).get(source, {}).get("SCHEDULER0_MOCK_PROFILE_FILE"):
+                environment["SCHEDULER0_MOCK_PROFILE_FILE"] = path
         try:
             done = subprocess.run(
                 [find_program(option(config, "binary")), "report", "/dev/stdin", *arguments],
