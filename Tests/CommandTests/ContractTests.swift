@@ -89,7 +89,8 @@ struct ContractTests {
         let result = try await Program(
             ["contract", "--base-url", url, "--only", "projects"] + reports + Self.login
         ).result()
-        #expect(result.exitCode == 0 && result.error.isEmpty, "\(result.error)")
+        #expect(result.exitCode == 0)
+        #expect(result.error == "scheduler0-mock: contract: scenario 1 of 1: projects\n")
         let unchecked = "; not checked: whether jobs run (the scenario runs was not selected)\n"
         #expect(result.output.hasSuffix("GREEN: the contract is kept" + unchecked))
         for format in formats { #expect(FileManager.default.fileExists(atPath: "\(folder)/report.\(format)")) }

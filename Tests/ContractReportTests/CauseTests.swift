@@ -102,7 +102,7 @@ struct CauseTests {
         for finding in [finding(422, "a"), finding(422, "b"), mismatch(3)] { first.add(finding) }
         #expect(first.counts.contractViolations == 2)
         let baseline = try Baseline(parsing: Array(Baseline().rewritten(with: first).text.utf8))
-        #expect(baseline == Baseline().rewritten(with: first))
+        #expect(baseline.text == Baseline().rewritten(with: first).text)
 
         var second = try report()
         second.baseline = baseline
@@ -146,6 +146,14 @@ struct CauseTests {
         ]
         #expect(file["owner"] == "ops" && file["accepted"]?.arrayValue?.prefix(3) == [first, entries[1], entries[2]])
         #expect(file["accepted"]?[3]?["cause"] == "jobs: new")
+    }
+
+    @Test func aListInACauseMayChangeItsLength() throws {
+        var report = try report()
+        report.baseline = try Baseline(parsing: Array(#"{"accepted": [{"cause": "jobs: rows [#, #]"}]}"#.utf8))
+        report.add(
+            Finding(checkName: "jobs: a", exchange: nil, expectation: .init(expected: "rows [1, 2, 3]", found: "[]")))
+        #expect(!report.hasFailed && report.counts.accepted == 1)
     }
 
     @Test func aSecondEntryDoesNotNarrowOneThatAcceptsItsCauseEverywhere() throws {

@@ -32,6 +32,9 @@ enum InputMutations {
 
     private static let samples: [Mutation] =
         [
+            Mutation(
+                "an update drops a date's offset", sees: "jobs", of: ["updateJob"],
+                .sent { if let end = $0["endDate"]?.stringValue { $0["endDate"] = .string(end.prefix(19) + "Z") } }),
             Mutation("a pull has ten jobs", sees: "local-executors", of: ["pullLocalExecutorJobs"], firstRows(10)),
             Mutation("a pull has a hundred jobs", sees: "batches", of: ["pullLocalExecutorJobs"], firstRows(100)),
             Mutation(

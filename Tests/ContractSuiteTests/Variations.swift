@@ -29,6 +29,9 @@ enum Variations {
                     TransportRequest(method: "PUT", url: request.url, headers: request.headers, body: body.serialized())
                 )
             }),
+        Mutation(
+            "features come in another order", sees: "features", of: ["listFeatures"],
+            .json(200) { $0.edit("/data") { .array(($0.arrayValue ?? []).reversed()) } }),
         Mutation("the totals lag", sees: "local-executors", of: ["getExecutionTotals"], .late),
     ]
 

@@ -74,6 +74,7 @@ def test_no_write_names_a_row_of_the_user_or_spends_an_execution(cluster):
     assert "not checked: whether jobs run (uses executions of your account" in result.stdout.splitlines()[-1]
     writes = [f"{each.method} {each.path} {each.body}" for each in front.requests if each.method not in ("GET", "HEAD")]
     users = re.compile(rf'/1\b|/accounts/2\b|/jobs/{UNKNOWN}\b|Id":1\b|DELETE /\w+ ')
+    assert all(str(UNKNOWN) in each for each in writes if "cleanup" in each)
     assert len(writes) > 500 and not list(filter(users.search, writes))
 
 

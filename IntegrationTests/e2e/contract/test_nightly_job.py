@@ -63,7 +63,7 @@ def test_a_field_that_is_accepted_everywhere_hides_no_lost_update(nightly):
 
 @pytest.mark.parametrize("start", ["/accounts", "/projects"], ids=["setup", "later"])
 @pytest.mark.parametrize(
-    "outage", [Response(502, b"<html>", {}), Response(403, b"<html>", {}), envelope(503, "no leader")])
+    "outage", [*(Response(status, b"<html>", {}) for status in (200, 403, 502)), envelope(503, "no leader")])
 def test_an_outage_is_not_written_and_is_never_green(nightly, outage, start):
     def attempt(*options):
         nightly.requests.clear()
@@ -78,6 +78,38 @@ def test_an_outage_is_not_written_and_is_never_green(nightly, outage, start):
     assert result.returncode != 0 and "GREEN" not in result.stdout
 
 
+@pytest.mark.parametrize(
+    "failure, times, is_written",
+    [(Response(502, b"<html>", {}), 1, False), (envelope(503, "no leader"), 99, False),
+     (Response(504, b"<html>", {}), 99, True)])
+def test_a_brief_outage_is_not_written_but_a_route_that_never_works_is(nightly, failure, times, is_written):
+    failures = [failure] * times
+    nightly.change = lambda request, response: (
+        request.path.endswith("/test-invoke") and response.status == 200 and failures and failures.pop())
+    result = nightly.run("test-invoke", "--write-baseline")
+    assert (result.returncode, nightly.file.exists()) == (int(not is_written), is_written), result.stderr
+
+
+def test_the_only_request_of_an_operation_is_no_proof_that_it_never_works(nightly):
+    failures = [Response(502, b"<html>", {})]
+    nightly.change = lambda request, response: (
+        request.method == "PUT" and "/projects/" in request.path and failures and failures.pop())
+    result = nightly.run("projects", "--fail-fast", "--write-baseline")
+    assert not failures and result.returncode == 1 and not nightly.file.exists()
+
+
+def test_an_accepted_wrong_field_of_a_response_hides_no_other(nightly):
+    def wrong(**fields):
+        return lambda request, response: (
+            (request.method, response.status) == ("PUT", 200) and request.path.startswith("/executors/")
+            and envelope(200, {**response.data, **fields}))
+
+    nightly.change = wrong(createdBy="other")
+    assert nightly.run("consistency", "--write-baseline").returncode == 0
+    nightly.change = wrong(createdBy="other", webhookMethod="DELETE")
+    assert "webhookMethod" in "".join(nightly.run("consistency").breaches)
+
+
 def test_a_rewrite_keeps_notes_and_what_it_has_not_checked(nightly):
     nightly.change = lambda request, response: (
         response.status == 404 and not request.path.startswith("/accounts") and replace(response, status=400))
@@ -88,6 +120,7 @@ def test_a_rewrite_keeps_notes_and_what_it_has_not_checked(nightly):
         assert nightly.run(*options, "--write-baseline").returncode == 0
         assert json.loads(nightly.file.read_text())["accepted"] == noted
     nightly.change = lambda *_: None
+    assert nightly.run("projects").stdout.count("no longer occurs") == 1
     assert "removed, because it no longer occurs" in nightly.run("projects", "--write-baseline").stderr
     assert json.loads(nightly.file.read_text())["accepted"] == noted[1:] != []
 

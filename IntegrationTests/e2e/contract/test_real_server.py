@@ -86,7 +86,7 @@ def test_a_run_in_the_users_account_changes_nothing_of_theirs(cluster, scopes, o
     login = ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", 123]
     report, requests = green_run(node_2026(cluster), *login, option)
     assert (rows(cluster), call(cluster, "GET", "ai/settings")) == before
-    assert passed(report, "runs") > 20
+    assert passed(report, "runs") > 20 and call(cluster, "GET", "ai/prompt-requests")["total"] == 0
     assert not [each.path for each in requests if each.method == "POST" and re.search("cluster|rotate", each.path)]
 
 

@@ -13,7 +13,7 @@ extension Baseline {
                 new.entries[index].places.formUnion(places)
             } else {
                 let what = FindingText(finding, in: report.coverage).sentence
-                let notes = entries.first { cause.ids.contains($0.cause) }?.notes ?? [:]
+                let notes = entries.first { cause.isListed(as: $0.cause) }?.notes ?? [:]
                 new.entries.append(Entry(what: what, cause: cause.id, places: places, notes: notes))
             }
         }
@@ -22,14 +22,16 @@ extension Baseline {
 
     /// Describes the entries that the run has checked, and whose violations it has not found.
     package func gone(from report: Report) -> [String] {
-        let found = Set(report.findings.flatMap(\.causes).flatMap(\.ids))
-        return entries.filter { !found.contains($0.cause) && remains(of: $0, after: report).isEmpty }.map(\.what)
+        let found = report.findings.flatMap(\.causes)
+        return entries.filter { entry in
+            !found.contains { $0.isListed(as: entry.cause) } && remains(of: entry, after: report).isEmpty
+        }.map(\.what)
     }
 
     /// An entry with the places where its violation has occurred or was not looked for, under today's names.
     private func remains(of entry: Entry, after report: Report) -> [Entry] {
         let occurred = report.acceptableCauses.map(\.cause).filter { cause in
-            cause.ids.contains(entry.cause)
+            cause.isListed(as: entry.cause)
                 && entry.accepts(cause, in: report.checks.first { $0.fullName == cause.place })
         }
         if entry.places.isEmpty {

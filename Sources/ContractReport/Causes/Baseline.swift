@@ -111,7 +111,7 @@ package struct Baseline: Sendable, Hashable {
 
 extension Baseline.Entry {
     func accepts(_ cause: Cause, in check: Check?) -> Bool {
-        guard cause.ids.contains(self.cause) else { return false }
+        guard cause.isListed(as: self.cause) else { return false }
         guard let place = cause.place, !places.isEmpty else { return true }
         return !places.isDisjoint(with: [place] + (check?.names ?? []))
     }

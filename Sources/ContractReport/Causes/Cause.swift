@@ -13,7 +13,11 @@ package struct Cause: Sendable, Hashable {
     /// The ID that releases up to 0.4.0 gave this cause.
     var formerID: String?
 
-    var ids: [String] { [id, formerID].compactMap(\.self) }
+    /// Whether a baseline means this cause by `listed`. The length of a list of IDs or dates changes from run to run.
+    func isListed(as listed: String) -> Bool {
+        func stem(_ id: String) -> Substring { id[..<(id.firstRange(of: "[#")?.upperBound ?? id.endIndex)] }
+        return [id, formerID].contains { $0.map(stem) == stem(listed) }
+    }
 }
 
 extension Finding {

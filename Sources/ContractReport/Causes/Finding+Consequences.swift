@@ -46,7 +46,7 @@ extension Violation {
         if keyword == "required" {
             return expected.hasSuffix("\"\(name)\"") || pointer.isEmpty && expected.hasSuffix("\"data\"")
         }
-        if case .responseHeader(let header) = location { return header == name }
+        if case .responseHeader(let header) = location { return name.contains(header) }
         return keyword != "additionalProperties" && (pointer == "/data" || pointer.hasSuffix("/\(name)"))
     }
 }

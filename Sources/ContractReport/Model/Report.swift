@@ -66,6 +66,7 @@ package struct Report: Sendable {
     package var isWhole = false
     /// Why the findings say nothing about the server in its usual state, so that no baseline may be written from them.
     package var outage: String?
+    private(set) var hasEndedEarly = false
     /// The run fails if ``Coverage/provocablePercentage`` is below this.
     package var minimumCoverage: Double?
     package var operationGate = OperationGate()
@@ -181,6 +182,7 @@ package struct Report: Sendable {
     /// Fails a run that the server has kept from reaching its end, whatever the baseline accepts.
     package mutating func endEarly(because reason: String) {
         outage = reason
+        hasEndedEarly = true
         guard counts.contractViolations == 0 else { return }
         let finding = Finding(
             .response, cause: "the run ended early", message: "the run ended early: \(reason)",
@@ -219,7 +221,7 @@ package struct Report: Sendable {
         minimumCoverage = nil
     }
 
-    /// Adds a note for each baseline entry that did not occur. Call this only after a complete run.
+    /// Adds a note for each baseline entry that the run has looked for and not found.
     package mutating func noteWhatIsGone() {
         for words in baseline?.gone(from: self) ?? [] {
             notes.append("no longer occurs; remove it from the baseline: \(words)")

@@ -55,6 +55,7 @@ struct ReportWords {
             reasons.append(PlainText.count(counts.failed, "check failed", "checks failed"))
         }
         if let lowCoverage { reasons.append(lowCoverage) }
+        if report.hasEndedEarly { reasons.append("the run ended early") }
         if report.isInterrupted { reasons.append("interrupted") }
         return reasons.joined(separator: ", ")
     }

@@ -119,7 +119,7 @@ package struct TerminalReport: Sendable {
         let groups = Dictionary(grouping: reasons, by: \.0).sorted {
             ($1.value.count, $0.key) < ($0.value.count, $1.key)
         }
-        let lines = groups.prefix(limit).map { reason, checks -> String in
+        let lines = groups.prefix(groups.count - 1 == limit ? groups.count : limit).map { reason, checks -> String in
             let reason = PlainText.oneLine(reason)
             guard length == .whole else {
                 return "  \(PlainText.count(checks.count, "check", "checks")): \(PlainText.short(reason, 160))"

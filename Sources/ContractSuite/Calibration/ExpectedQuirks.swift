@@ -19,7 +19,9 @@ struct ExpectedQuirks {
     /// Probes the quirks that can show in these scenarios. Their responses are not validated, so they add nothing to
     /// the coverage or the missing routes.
     mutating func verify(for scenarios: [Scenario], _ session: Session, _ callers: Callers) async {
-        let prefixes = scenarios.map { "\($0.name):" }
+        // These are skipped in the user's account, where their probes would spend AI credit.
+        let skipped = callers.ownsHome ? [] : [PromptScenario.scenario.name, ScheduleScenario.scenario.name]
+        let prefixes = scenarios.filter { !skipped.contains($0.name) }.map { "\($0.name):" }
         let probes = expected.filter { probe in
             probe.deviations.flatMap(\.signs).contains { prefixes.contains(where: $0.check.hasPrefix) }
         }

@@ -35,7 +35,10 @@ extension TestContext {
         let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }
         guard !changed.isEmpty else { return }
         let names = changed.joined(separator: ", ")
-        throw Mismatch(expected: expected, found: "that \(names) changed", about: .value(names), source: source)
+        // The names are part of the cause, so that a baseline accepts only these fields.
+        throw Mismatch(
+            expected: "\(expected) (\(names))", found: "that \(names) changed", about: .value(names), source: source,
+            formerExpected: expected)
     }
 
     /// Whether two dates can be readings of a server's clock during one request or task.

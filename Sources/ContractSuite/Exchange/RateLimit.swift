@@ -17,13 +17,15 @@ package enum RateLimit {
         let message = String(decoding: exchange.responseBody.bytes.prefix(500), as: UTF8.self)
         if message.contains("limit should be") || message.contains("monthly AI") { return true }
         guard exchange.responseHeaders["Retry-After"] == nil else { return false }
-        let usesAIQuota =
-            exchange.method == "POST" && ["/ai/", "/prompt", "/suggestions/"].contains { exchange.path.contains($0) }
-        if usesAIQuota, exchange.responseHeaders["X-RateLimit-Remaining"] == "0" { return true }
+        if exchange.usesAI, exchange.responseHeaders["X-RateLimit-Remaining"] == "0" { return true }
         return exchange.query.contains { $0.name == "limit" && !(1...100).contains(Int($0.value) ?? 1) }
     }
 
     package static func retryAfter(of exchange: RecordedExchange, now: Instant) -> Duration? {
         RetryAfter.delay(in: { exchange.responseHeaders[$0] }, now: now)
     }
+}
+
+extension RecordedExchange {
+    var usesAI: Bool { method == "POST" && ["/ai/", "/prompt", "/suggestions/"].contains { path.contains($0) } }
 }

@@ -153,10 +153,6 @@ extension Recorder {
             guard state.end == nil else { return .take }
             let step = state.pace.step(
                 after: fault, retryAfter: retryAfter, isRead: ["GET", "HEAD"].contains(exchange.method), at: .now)
-            // A gateway's 503 can be rate limiting, and a write can fail in the same way in every run.
-            if case .lostServer(let status) = fault, status != 503, exchange.method == "GET" {
-                state.report.outage = "the gateway could not reach the server for a while"
-            }
             switch step {
             case .again where !isRecorded: break
             case .again:
@@ -183,6 +179,7 @@ extension Recorder {
     private func flushRefusals(_ state: inout State, hasRecovered: Bool) {
         for var finding in state.refusals {
             if hasRecovered, case .lostServer(status: 503) = finding.fault { finding.fault = .rateLimit(status: 503) }
+            state.availability.note([finding])
             state.report.add(finding)
         }
         state.refusals = []

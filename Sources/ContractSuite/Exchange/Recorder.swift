@@ -58,6 +58,7 @@ final class Recorder: Transport {
         /// Other changes that could not be undone.
         var notUndone: [String] = []
         var routes = MissingRoutes()
+        var availability = Availability()
         /// Operations that must not be sent, each with the reason.
         var withheld: [String: String] = [:]
     }
@@ -192,12 +193,19 @@ final class Recorder: Transport {
     // MARK: - Report
 
     func add(_ check: Check, _ findings: [Finding]) -> Check {
-        state.withLock { $0.report.add(FormerTitles.added(to: check), findings) }
+        state.withLock { state in
+            state.availability.note(findings)
+            return state.report.add(FormerTitles.added(to: check), findings)
+        }
     }
 
     /// Adds what was found outside any check.
     func addRest() {
-        for finding in endCheck().findings { state.withLock { $0.report.add(finding) } }
+        let findings = endCheck().findings
+        state.withLock { state in
+            state.availability.note(findings)
+            for finding in findings { state.report.add(finding) }
+        }
     }
 
     func change(_ body: (inout sending Report) -> Void) { state.withLock { body(&$0.report) } }

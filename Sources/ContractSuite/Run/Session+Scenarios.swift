@@ -56,15 +56,17 @@ extension Session {
             request.body = credential.serialized()
         }
         var status: Int?
+        var isGateway = false
         for _ in 1...2 {
             let response = try? await RawResponse(recorder.unrecorded(request, timeout: options.timeout))
             if let secret = response?.data["plaintextSecret"]?.stringValue {
                 recorder.keepSecret(secret, "the secret of a credential, shown again")
             }
             status = response?.status
-            if (200..<300).contains(status ?? 0) || Task.isCancelled { return nil }
+            isGateway = recorder.last.flatMap { GatewayFault($0.exchange) } == .ownPage(status: 200)
+            if (200..<300).contains(status ?? 0) && !isGateway || Task.isCancelled { return nil }
         }
         guard let status else { return "the server stopped responding" }
-        return "the server now returns \(status) for a request that worked at the start"
+        return "\(isGateway ? "a gateway" : "the server") now returns \(status) for a request that worked at the start"
     }
 }

@@ -46,6 +46,7 @@ package struct Suite: Sendable {
         }
         let took = (ContinuousClock.now - started) / .milliseconds(1)
         let leftovers = session.leftovers
+        let availability = recorder.state.withLock { $0.availability }
         let (left, routes) = recorder.state.withLock { ($0.created.rows.count, $0.routes) }
         recorder.change { report in
             report.durationMilliseconds = took
@@ -66,7 +67,8 @@ package struct Suite: Sendable {
                         + "list; review them, and write it again with --write-baseline")
             }
             report.isWhole = isWhole
-            if isWhole { report.noteWhatIsGone() }
+            report.outage = report.outage ?? availability.outage(given: report.coverage)
+            if report.outage == nil { report.noteWhatIsGone() }
             report.whyRunsAreUnchecked = RunScenario.whyUnchecked(in: report)
         }
         if let reasons = Self.whyNothingWasChecked(in: recorder.report) {
@@ -108,6 +110,10 @@ package struct Suite: Sendable {
             if !Task.isCancelled { session.recorder.change { $0.endEarly(because: "the setup failed") } }
             return false
         }
+        if options.failsFast, session.recorder.report.counts.failed > 0 {
+            session.skip(scenarios, because: "the run ended early")
+            return false
+        }
         let isWhole = await session.run(scenarios, callers) && options.isWhole
         try conclude(session.recorder, callers, isWhole: isWhole)
         return isWhole
@@ -136,7 +142,7 @@ package struct Suite: Sendable {
         }
         let check = recorder.add(setupCheck, findings)
         progress(check)
-        return check.outcome == .failed && options.failsFast ? nil : callers
+        return callers
     }
 
     private func conclude(_ recorder: Recorder, _ callers: Callers, isWhole: Bool) throws(CouldNotRun) {

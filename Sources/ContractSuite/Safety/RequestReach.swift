@@ -58,7 +58,7 @@ struct RequestReach {
         let rows = body?.arrayValue ?? []
         switch path {
         case "/executions/cleanup-old-logs":
-            return body?["accountId"] != nil || body?["retentionMonths"] != nil ? .usersAccount : nil
+            return body == Operation.invalidCleanUp ? nil : .usersAccount
         case "/ai/settings", "/account/ai-settings": return await changesAISettings() ? .usersAccount : nil
         case "/ai/prompt", "/prompt", "/ai/schedule": return body?["prompt"] != nil ? .usersCredit : nil
         case "/jobs": return rows.contains(where: runsSoon) ? .usersExecutions : nil

@@ -44,17 +44,18 @@ enum BodyScenario {
                 }
             }
         }
-        try await aiSettings(test)
+        try await invalidFields(test)
         try await syntax(test)
     }
 
-    /// AI settings have no ID, so the guard withholds the bodies above if they could clear the user's. This body has a
-    /// second reason to be rejected.
-    private static func aiSettings(_ test: TestContext) async throws(Stop) {
-        for operation in test.document.operations where operation.updatesAISettings {
+    /// AI settings and the log have no ID, so the guard withholds the bodies above if they could clear the user's. These
+    /// bodies have a second reason to be rejected.
+    private static func invalidFields(_ test: TestContext) async throws(Stop) {
+        for operation in test.document.operations where operation.updatesAISettings || operation.cleansUpLog {
             try await test.check("\(operation.id) refuses invalid fields", operation.id) {
-                let body: JSON = ["active_models": Operation.invalidModels, "bedrock_region": 7]
-                try test.expect(try await test.raw("PUT", operation.pathTemplate, body), status: 422)
+                let settings: JSON = ["active_models": Operation.invalidModels, "bedrock_region": 7]
+                let (body, status) = operation.cleansUpLog ? (Operation.invalidCleanUp, 400) : (settings, 422)
+                try test.expect(try await test.raw(operation.method, operation.pathTemplate, body), status: status)
             }
         }
     }

@@ -70,7 +70,7 @@ enum ExecutionScenario {
         let client = test.client
         try await test.check("the log can be filtered by job, project and state", "listExecutions") {
             let all = try await client.listExecutions(.init(limit: 100, jobID: job))
-            let reported = all.items.filter { $0.uniqueID.hasPrefix("suite-") }
+            let reported = all.items.filter { $0.jobID == job && $0.uniqueID.hasPrefix("suite-") }
             try test.expectEqual(reported.count, rowCount, "reported rows:")
             try test.expectEqual(
                 reported.map(\.executionVersion).sorted(), (1...Int64(rowCount)).map(\.self), "their versions:")

@@ -7,7 +7,7 @@ enum FeatureScenario {
     static let scenario = Scenario("features", "list, grant and revoke features, and their effects") {
         test async throws(Stop) in
         try await test.check("all features are known by number and name", "listFeatures") {
-            let features = try await test.client.listFeatures()
+            let features = try await test.client.listFeatures().sorted { $0.id < $1.id }
             try test.expectEqual(features.map(\.id), Feature.allCases.map(\.rawValue), "ids")
             try test.expectEqual(features.map(\.name), Feature.allCases.map(\.name), "names")
         }

@@ -33,8 +33,14 @@ extension Operation {
     /// The body of a request that must be rejected before its body is read. `{}` would clear the AI settings.
     var invalidBody: JSON? {
         guard takesBody else { return nil }
+        if cleansUpLog { return Self.invalidCleanUp }
         return updatesAISettings ? ["active_models": Self.invalidModels] : [:]
     }
+
+    var cleansUpLog: Bool { pathTemplate == "/executions/cleanup-old-logs" }
+
+    /// A clean-up of the log with two reasons to be rejected.
+    static let invalidCleanUp: JSON = ["accountId": .string(String(RowID.unknown)), "retentionMonths": "all"]
 
     /// A choice of models that has neither a provider nor a model.
     static let invalidModels: JSON = [[:]]

@@ -56,6 +56,7 @@ enum ProjectScenario {
         try await rules(made, name, test)
         try await UpdatedFields.projects(test).check()
         try await deletion(made, name, test)
+        try await StoredValues.project(test).check()
     }
 
     private static func rules(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {

@@ -12,18 +12,22 @@ struct StoredValues {
 
     private static let text: JSON = "It's \"50 %\" <of> a\\b & ünï 漢字 🙂"
 
+    static func project(_ test: TestContext) -> StoredValues {
+        named(["description": text], "createProject", "/projects", test)
+    }
+
     static func webhookExecutor(_ test: TestContext) -> StoredValues {
         let values: JSONObject = [
             "type": "webhook_url", "webhookMethod": "DELETE", "description": text, "tags": ["Zone: EU", "a,b", "é"],
             "webhookUrl": .string("\(TestContext.deadURL)/Hooks/a%20b/?Tenant=7&next=%2Fdone"),
         ]
-        return executor(values, "createExecutor", "/executors", test)
+        return named(values, "createExecutor", "/executors", test)
     }
 
     /// The real server ignores the `description` and the `tags` of a registration.
     static func localExecutor(_ test: TestContext) -> StoredValues {
         let values: JSONObject = ["command": "sh -c 'echo \"$HOME\" && true' >/dev/null", "workingDir": "/srv/My App"]
-        return executor(values, "registerLocalExecutor", "/local-executors", test)
+        return named(values, "registerLocalExecutor", "/local-executors", test)
     }
 
     static func job(_ fixture: JobFixture, _ test: TestContext) -> StoredValues {
@@ -43,14 +47,15 @@ struct StoredValues {
         }
     }
 
-    private static func executor(_ values: JSONObject, _ operationID: String, _ path: String, _ test: TestContext)
+    private static func named(_ values: JSONObject, _ operationID: String, _ path: String, _ test: TestContext)
         -> StoredValues
     {
         let marks: JSONObject = ["name": .string("Über \(test.unique())"), "createdBy": .string(test.author)]
         return StoredValues(test: test, operationID: operationID, values: JSONObject(marks.members + values.members)) {
             body in
             let response = try test.expect(await test.raw("POST", path, body), status: 201)
-            return "/executors/\(try test.require(CreatedRows.id(of: response.data), "an id"))"
+            return
+                "\(path.replacing("local-", with: ""))/\(try test.require(CreatedRows.id(of: response.data), "an id"))"
         }
     }
 
@@ -59,7 +64,7 @@ struct StoredValues {
             try await test.expect(test.raw("GET", create(.object(values))), status: 200).data
         }
         guard let stored else { return }
-        for (field, value) in values {
+        for (field, value) in values where field != "createdBy" {
             try await test.check("\(operationID) stores \(field) as it was sent", operationID) {
                 try test.expect(
                     stored[field] == value, "the \(field) that was sent", found: stored.field(field),

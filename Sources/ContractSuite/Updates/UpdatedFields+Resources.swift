@@ -84,8 +84,8 @@ extension UpdatedFields {
             case "timezoneOffset": Change(value: 120, companions: ["timezone": stored.field("timezone")])
             case "spec": Change(value: "@monthly")
             case "data": Change(value: "second")
-            case "startDate": Change(value: "2098-01-01T00:00:00Z")
-            case "endDate": Change(value: "2099-07-01T00:00:00Z")
+            case "startDate": Change(value: "2098-01-01T05:30:00+05:30")
+            case "endDate": Change(value: "2099-06-30T19:00:00-05:00")
             case "retryMax": Change(value: 3)
             case "status": Change(value: "active")
             default: nil

@@ -1,0 +1,35 @@
+import ContractReport
+
+/// Tells a passing outage, which no baseline may record, from an operation that is never available.
+struct Availability: Sendable {
+    /// How often each operation lost its response, or got one from a gateway.
+    private var losses: [String: Int] = [:]
+    /// The operations for which the server itself said that it cannot serve.
+    private var refused: Set<String> = []
+    /// A server without a model or a classifier returns 503 for these in every run.
+    private var withoutModel: Set<String> = []
+
+    mutating func note(_ findings: [Finding]) {
+        for finding in findings where finding.severity == .violation {
+            guard let operation = finding.operationID, let exchange = finding.exchange else { continue }
+            // A negative limit crashes a handler of the 2024 server in every run.
+            if exchange.url.contains("limit=-") { continue }
+            switch finding.fault {
+            case .lostServer, .noAnswer, .ownPage(status: 200): losses[operation, default: 0] += 1
+            case nil where exchange.status == 503 && exchange.usesAI: withoutModel.insert(operation)
+            case nil where exchange.status == 503: refused.insert(operation)
+            default: break
+            }
+        }
+    }
+
+    func outage(given coverage: Coverage) -> String? {
+        let affected = coverage.rows.first { row in
+            let lost = losses[row.operationID, default: 0]
+            // One lost response does not show that an operation never works.
+            if lost == 1 || refused.contains(row.operationID) { return true }
+            return (lost > 0 || withoutModel.contains(row.operationID)) && row.seen.keys.contains { $0 < 300 }
+        }
+        return affected.map { "the server was unavailable for a request of \($0.operationID)" }
+    }
+}
