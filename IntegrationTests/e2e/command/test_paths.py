@@ -93,7 +93,7 @@ def test_a_report_to_dev_stdout_keeps_a_redirected_log(cli, tmp_path):
 
 
 def test_two_reports_with_one_file_get_a_warning(cli):
-    assert "names x twice" in cli("exec", "--report=json=x", "--report=html=x", "--", "true").stderr
+    assert "names x twice" in cli("exec", "--report=json=x", "--report=html=./x", "--", "true").stderr
 
 
 def test_a_command_inherits_the_users_descriptors_and_not_the_servers(cli, tmp_path):

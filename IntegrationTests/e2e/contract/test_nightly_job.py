@@ -104,10 +104,22 @@ def test_an_accepted_wrong_field_of_a_response_hides_no_other(nightly):
             (request.method, response.status) == ("PUT", 200) and request.path.startswith("/executors/")
             and envelope(200, {**response.data, **fields}))
 
-    nightly.change = wrong(createdBy="other")
-    assert nightly.run("consistency", "--write-baseline").returncode == 0
-    nightly.change = wrong(createdBy="other", webhookMethod="DELETE")
+    one, both = wrong(createdBy="other"), wrong(createdBy="other", webhookMethod="DELETE")
+    nightly.change = both
+    assert len(nightly.run("consistency", "--write-baseline").breaches) == 1
+    nightly.change = one
+    assert nightly.run("consistency").returncode == 0
+    assert "no longer occurs" in nightly.run("consistency", "--write-baseline").stderr
+    nightly.change = both
     assert "webhookMethod" in "".join(nightly.run("consistency").breaches)
+
+
+def test_a_failed_update_is_not_also_a_lost_one(nightly):
+    nightly.change = lambda request, response: (
+        (request.method, response.status) == ("PUT", 200) and "/projects/" in request.path
+        and Response(502, b"<html>", {}))
+    result = nightly.run("projects")
+    assert len(result.breaches) == 1 and "2 checks: the update failed" in result.stdout
 
 
 def test_a_rewrite_keeps_notes_and_what_it_has_not_checked(nightly):

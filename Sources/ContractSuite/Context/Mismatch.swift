@@ -7,7 +7,7 @@ struct Mismatch: Error {
     var about = Finding.Expectation.Subject.other
     /// The exchange at fault; by default the latest one.
     var source: Recorder.Recorded?
-    /// The wording in the baselines of releases up to 0.4.0, if it differs.
+    /// The wording in the baselines of earlier releases, if it differs.
     var formerExpected: String?
     var formerFound: String?
 
@@ -17,4 +17,9 @@ struct Mismatch: Error {
         expectation.formerFound = formerFound
         return expectation
     }
+}
+
+/// The fields that differ in a check's last comparison. Each is a cause of its own in a baseline.
+struct ChangedFields: Error {
+    let mismatches: [Mismatch]
 }

@@ -28,17 +28,19 @@ extension TestContext {
             formerFound: ValueText.former(found))
     }
 
-    /// Expects `found` to have every field of `row`.
+    /// Expects `found` to have every field of `row`. This must be the last expectation of its check.
     func compare(
         _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
-    ) throws(Mismatch) {
+    ) throws(ChangedFields) {
         let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }
         guard !changed.isEmpty else { return }
         let names = changed.joined(separator: ", ")
-        // The names are part of the cause, so that a baseline accepts only these fields.
-        throw Mismatch(
-            expected: "\(expected) (\(names))", found: "that \(names) changed", about: .value(names), source: source,
-            formerExpected: expected)
+        throw ChangedFields(
+            mismatches: changed.map {
+                Mismatch(
+                    expected: "\(expected) (\($0))", found: "that \(names) changed", about: .value(names),
+                    source: source, formerExpected: expected)
+            })
     }
 
     /// Whether two dates can be readings of a server's clock during one request or task.

@@ -59,7 +59,7 @@ struct TestContext: Sendable {
         var check = Check(
             name: name, scenario: scenario, operationID: operationID, outcome: .passed,
             durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1))
-        check.progress = failure == nil ? .complete : .stopped
+        check.progress = failure == nil || failure is ChangedFields ? .complete : .stopped
         let findings = failure.map { Self.findings(seen, after: $0, in: check, recorder) } ?? seen.findings
         // The wording of a gateway's page says nothing about the server.
         check = recorder.add(check, (seen.suspect == nil ? seen.warnings : []) + findings)
@@ -94,6 +94,11 @@ struct TestContext: Sendable {
         var findings = seen.findings
         if seen.obstacle != nil || findings.contains(where: { $0.fault != nil }) { return findings }
         if let suspect = seen.suspect { return findings + [suspect] }
+        if let changed = error as? ChangedFields {
+            return changed.mismatches.reduce(into: seen) { seen, mismatch in
+                seen.findings = Self.findings(seen, after: mismatch, in: check, recorder)
+            }.findings
+        }
         let expectation: Finding.Expectation =
             switch error {
             case let mismatch as Mismatch: mismatch.expectation

@@ -37,11 +37,13 @@ enum ProjectScenario {
             let row = try test.require(page.items.first { $0.id == made.id }, "project \(made.id) in the list")
             try test.expectEqual(row.name, name, "name")
         }
+        var isUpdated = false
         try await test.check("an update changes only a project's description", "updateProject") {
             let answer = try await test.raw(
                 "PUT", "/projects/\(made.id)",
                 ["description": "second", "modifiedBy": "changer", "name": "another name"])
             try test.expect(answer, status: 200)
+            isUpdated = true
             try test.expectEqual(answer.data["description"]?.stringValue, "second", "description")
             let read = try await client.getProject(made.id)
             try test.expectEqual(read.description, "second", "the description that was written:")
@@ -49,17 +51,19 @@ enum ProjectScenario {
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated as it was:")
         }
         try await test.check("an update records who made it and when", "updateProject") {
+            guard isUpdated else { throw test.skipped(because: "the update failed") }
             let read = try await client.getProject(made.id)
             try test.expectEqual(read.modifiedBy, "changer", "modifiedBy")
             _ = try test.require(read.dateModified, "dateModified")
         }
-        try await rules(made, name, test)
+        try await rules(made, name, isUpdated: isUpdated, test)
         try await UpdatedFields.projects(test).check()
         try await deletion(made, name, test)
         try await StoredValues.project(test).check()
     }
 
-    private static func rules(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
+    private static func rules(_ made: Project, _ name: String, isUpdated: Bool, _ test: TestContext) async throws(Stop)
+    {
         for (title, body, word) in [
             ("without name", ["description": .string(test.unique()), "createdBy": .string(test.author)], "name"),
             (
@@ -93,6 +97,7 @@ enum ProjectScenario {
             try test.expect(try await test.raw("DELETE", "/projects/\(made.id)", [:]), status: 400, "deletedBy")
         }
         try await test.check("a refused request does not change the project", "getProject") {
+            guard isUpdated else { throw test.skipped(because: "the update failed") }
             try test.expectEqual(try await test.client.getProject(made.id).description, "second", "description")
         }
     }

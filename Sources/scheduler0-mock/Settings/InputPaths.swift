@@ -40,7 +40,7 @@ enum InputPaths {
     }
 
     /// The file need not exist yet. A pipe or a device has no identity, because writing to it replaces nothing.
-    private static func identity(of path: String) -> String? {
+    static func identity(of path: String) -> String? {
         var file = stat()
         if stat(path, &file) == 0 {
             return [S_IFREG, S_IFDIR].contains(file.st_mode & S_IFMT) ? "\(file.st_dev):\(file.st_ino)" : nil

@@ -25,6 +25,9 @@ struct OutputFile {
             && file.st_size > 0
     }
 
+    /// The same for all paths of one file, and nil if writing replaces nothing.
+    var identity: String? { Self.isDescriptor(target) ? nil : InputPaths.identity(of: target) }
+
     /// Finds out before the run, rather than after it, whether the file can be written.
     func prepare(createsFolder: Bool = true) throws(CommandFailure) {
         let files = FileManager.default

@@ -52,9 +52,9 @@ struct ReportFlags: ParsableArguments {
         _ report: Report, to destinations: [ReportDestination], _ environment: Environment
     ) throws(CommandFailure) {
         written.store(true, ordering: .relaxed)
-        for (path, sharing) in Dictionary(grouping: destinations, by: \.path) where Set(sharing.map(\.format)).count > 1
-        {
-            if let path, !path.hasPrefix("/dev/") {
+        let byFile = Dictionary(grouping: destinations) { file(of: $0, environment)?.identity }
+        for (identity, sharing) in byFile where identity != nil && Set(sharing.map(\.format)).count > 1 {
+            if let path = sharing.first?.path {
                 Standard.error.write("scheduler0-mock: --report names \(path) twice; only the last format stays\n")
             }
         }

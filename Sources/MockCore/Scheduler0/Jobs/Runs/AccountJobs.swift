@@ -41,7 +41,9 @@ struct AccountJobs {
                 "the real server sends the next run of job \(job.id) with a lastExecutionDateTime in year 1")
         }
         if job.status == .inactive, let (quirk, first) = planner.firstRunOnRealServer(of: job), first != next {
-            api.report(quirk, "the real server makes up the first run of job \(job.id) at \(first)")
+            api.report(
+                quirk,
+                "the real server makes up the first run of job \(job.id) at \(first), unless you delete the job first")
         }
         guard api.quirks.contains(.featureThreeRequeuesJobs) else { return false }
         try schedules.change(job: job.id, next: next, version: old.version)
