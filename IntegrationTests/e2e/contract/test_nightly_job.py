@@ -107,6 +107,7 @@ def test_an_accepted_wrong_field_of_a_response_hides_no_other(nightly):
     one, both = wrong(createdBy="other"), wrong(createdBy="other", webhookMethod="DELETE")
     nightly.change = both
     assert len(nightly.run("consistency", "--write-baseline").breaches) == 1
+    assert len({entry["what"] for entry in json.loads(nightly.file.read_text())["accepted"]}) == 2
     nightly.change = one
     assert nightly.run("consistency").returncode == 0
     assert "no longer occurs" in nightly.run("consistency", "--write-baseline").stderr

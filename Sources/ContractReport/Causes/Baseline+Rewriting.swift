@@ -12,7 +12,8 @@ extension Baseline {
             if let index = new.entries.firstIndex(where: { $0.cause == cause.id }) {
                 new.entries[index].places.formUnion(places)
             } else {
-                let what = FindingText(finding, in: report.coverage).sentence
+                // A finding's sentence is about its first cause only.
+                let what = cause.id == finding.cause.id ? FindingText(finding, in: report.coverage).sentence : cause.id
                 let notes = entries.first { cause.isListed(as: $0.cause) }?.notes ?? [:]
                 new.entries.append(Entry(what: what, cause: cause.id, places: places, notes: notes))
             }
