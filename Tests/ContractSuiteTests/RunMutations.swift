@@ -11,7 +11,8 @@ enum RunMutations {
     static let all: [Mutation] = runs + specs + changes + webhooks + laterRuns
 
     private static let runs: [Mutation] = [
-        job("no job runs", "jobs that are due run") { $0["status"] = "inactive" },
+        Mutation("no job runs", sees: "runs", of: ["createJobs", "updateJob"], .sent { $0["status"] = "inactive" })
+            .that(.fails("jobs that are due run")),
         job("a cron job runs once", "a job with a cron spec runs repeatedly") {
             if $0["spec"]?.stringValue?.contains(",") == true { $0["spec"] = nil }
         },

@@ -11,11 +11,12 @@ struct RunLog: Sendable {
     /// A timeline's jobs write far fewer rows.
     private static let maximumRows = 1_000
 
-    init(of timeline: Timeline) async throws {
+    /// - Parameter project: The jobs' project, if it is not the timeline's.
+    init(of timeline: Timeline, project: Int64? = nil) async throws {
         let test = timeline.test
         while rows.count < Self.maximumRows {
             let page = try await test.client.listExecutions(
-                .init(limit: 100, offset: Int64(rows.count), projectID: timeline.project))
+                .init(limit: 100, offset: Int64(rows.count), projectID: project ?? timeline.project))
             source = source ?? test.recorder.last
             rows += page.items
             if page.items.isEmpty || rows.count >= page.total { break }

@@ -101,9 +101,15 @@ struct RunScenario: Sendable {
         try await expectAtMost(0, "an inactive job does not run", "no run of the inactive job", all(.inactive))
         try await expectAtMost(0, "a job that was made inactive does not run", "no run after the update", all(.paused))
         try await expectAtMost(0, "a deleted job does not run", "no run of the deleted job", all(.deleted))
-        try await expectAtMost(
-            0, "the job of a deleted project does not run", "no run after the project's deletion",
-            all(.inDeletedProject))
+        try await test.check("the job of a deleted project does not run", "listExecutions") {
+            for job in all(.inDeletedProject) {
+                let log = try await RunLog(of: timeline, project: job.projectID)
+                guard log.runCount(of: job) > 0 else { continue }
+                throw log.mismatch(
+                    "no run after the project's deletion", found: "\(log.runCount(of: job)) for job \(job.id)")
+            }
+            try requireWitness()
+        }
         try await expectAtMost(2, "no job runs after its endDate", "at most the 2 runs up to endDate", all(.ending))
         try await expectAtMost(
             2, "no job runs after an endDate that an update has set", "at most the 2 runs up to the new endDate",
