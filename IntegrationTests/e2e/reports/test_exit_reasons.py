@@ -285,7 +285,7 @@ def test_reports_say_that_the_contract_suite_was_interrupted(program, tmp_path, 
         with subprocess.Popen(command, cwd=tmp_path, stdout=pipe, stderr=pipe, text=True) as suite:
             assert is_under_way.wait(60)
             suite.send_signal(signal.SIGINT)
-            assert "interrupted" in suite.stderr.readline()
+            assert "interrupted" in next(line for line in suite.stderr if "contract: scenario" not in line)
             is_interrupted.set()
             output = suite.communicate(timeout=120)[0]
     assert_reason(subprocess.CompletedProcess(command, suite.returncode, output), "interrupted", code=130)
