@@ -42,7 +42,7 @@ extension Quirk {
             QuirkFacts(
                 [74, 76], "A recurring job without startDate first runs at the next time that matches its spec.",
                 server: "The job runs immediately and then follows its spec. startDate is set to the creation time.",
-                instead: "Send a startDate that matches the spec, and have the job active by then.",
+                instead: "Send a startDate that matches the spec.",
                 evidence: .unlike2024("the first run follows the spec"))
         case .firstRunAtStartDate:
             QuirkFacts(
