@@ -35,7 +35,7 @@ E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 CI_SUITES     := $(E2E_SUITES) test-e2e-extra test-python test-sdk test-differences test-document
 # These are slow or need more tools, and their subjects rarely change.
 SLOW_SUITES   := test-swift-release test-sweep test-python-oldest test-page test-schemathesis test-generated \
-	test-python-versions test-cron test-receivers test-json-schema test-flask test-disk
+	test-e2e-slow test-python-versions test-cron test-receivers test-json-schema test-flask test-disk
 # `make test-all` runs these on the release build, after `make test`.
 EXTRA_SUITES  := $(SLOW_SUITES) $(CI_SUITES)
 ALL_SUITES    := $(SUITES) $(EXTRA_SUITES) test-swift test-e2e
@@ -65,6 +65,8 @@ MAKEFLAGS     += --no-print-directory
 
 # Package.swift then adds the programs that only tests and benchmarks use.
 export S0MOCK_TEST_PROGRAMS := 1
+# It then optimises a few modules of the debug build.
+export S0MOCK_FAST_DEBUG := $(if $(filter none,$(DEBUG_INFO)),1)
 
 # Every suite finds the program under test in this variable.
 $(ALL_SUITES) built: export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
@@ -155,7 +157,7 @@ test-extra: all-packages logged-release
 	@$(RUN_SUITES) --set=BUILD=release $(EXTRA_SUITES)
 
 test-wheel: test-packages logged-release
-	@$(RUN_SUITES) --set=BUILD=release test-python $(E2E_SUITES) test-sdk test-samples
+	@$(RUN_SUITES) --set=BUILD=release test-e2e test-python test-sdk test-samples
 
 # SwiftPM makes one build at a time.
 logged-release: logged-debug
@@ -193,13 +195,16 @@ test-samples:
 test-e2e:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' $(E2E_FILES)
 
-# The same tests in parts. Each has every third file.
+# The same tests in parts, without the slow ones. Each has every third file.
 $(E2E_SUITES): test-e2e-%:
-	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' \
+	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra and not slow' \
 		$$(printf '%s\n' $(E2E_FILES) | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
 
 test-e2e-extra:
-	@bash .ci/pytest $(PYTEST_FLAGS) -m extra IntegrationTests/e2e
+	@bash .ci/pytest $(PYTEST_FLAGS) -m 'extra and not slow' IntegrationTests/e2e
+
+test-e2e-slow:
+	@bash .ci/pytest $(PYTEST_FLAGS) -m slow IntegrationTests/e2e
 
 # The document, by an independent validator and by our own rules.
 test-document:

@@ -220,6 +220,15 @@ if Context.environment["S0MOCK_TEST_PROGRAMS"] != nil {
     ]
 }
 
+// The Makefile sets this unless it builds for a debugger. Every start of the program and every request spend much of
+// their time in these small modules.
+if Context.environment["S0MOCK_FAST_DEBUG"] == "1" {
+    let busiest = ["CivilTime", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "WireJSON"]
+    for target in package.targets where busiest.contains(target.name) {
+        target.swiftSettings = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
+    }
+}
+
 // The Makefile sets this for the build that users install.
 if Context.environment["S0MOCK_RELEASE"] != nil {
     // These tests are slow on unoptimised code. They use no `@testable`, so they can link the program's own objects.

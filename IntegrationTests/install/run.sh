@@ -12,7 +12,7 @@ else
     trap 'rm -rf "$scratch"' EXIT
 fi
 export PIP_DISABLE_PIP_VERSION_CHECK=1
-unset PYTHONPATH PYTEST_PLUGINS S0MOCK_TEST_PROGRAMS S0MOCK_WARNINGS_AS_ERRORS "${!SCHEDULER0_@}"
+unset PYTHONPATH PYTEST_PLUGINS S0MOCK_FAST_DEBUG S0MOCK_TEST_PROGRAMS S0MOCK_WARNINGS_AS_ERRORS "${!SCHEDULER0_@}"
 
 # SwiftPM takes a package's identity from the last part of its URL.
 clone=$scratch/scheduler0-mock

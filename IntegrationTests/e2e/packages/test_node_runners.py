@@ -136,6 +136,7 @@ await kept.now().catch((error) => console.log(error.status));
 
 
 @pytest.mark.parametrize("runner", [["node"], JEST, MOCHA], ids=["node", "jest", "mocha"])
+@pytest.mark.slow
 def test_the_sweep_checks_handlers_and_ignores_hooks_after_a_failure(project, runner):
     assert_verdicts(project, *runner, "handlers.spec.js")
 

@@ -116,6 +116,7 @@ def exercise(world):
 
 
 @pytest.mark.parametrize("prefix", DOCUMENTS)
+@pytest.mark.slow
 def test_extreme_values_in_requests_cause_no_internal_error(world, prefix):
     document = json.loads((ROOT / DOCUMENTS[prefix]).read_text())
     cases = {
@@ -158,6 +159,7 @@ def state_variants(value, place=""):
         yield from ((f"{place}={new}", new) for new in DURATIONS[:2])
 
 
+@pytest.mark.slow
 def test_extreme_values_in_a_state_are_loaded_or_rejected(world):
     accepted = 0
     for place, state in state_variants(world.admin("GET", "state")):

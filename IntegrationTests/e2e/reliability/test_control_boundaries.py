@@ -88,6 +88,7 @@ def world():
 
 
 @pytest.mark.parametrize(("method", "path", "examples"), list(free_form_operations()))
+@pytest.mark.slow
 def test_extreme_numbers_in_free_form_objects_cause_no_crash(world, real_calls, method, path, examples):
     bodies = examples + [body for *call, body in real_calls if call == [method, path]]
     # Which code reads a number of a trial depends on the variant, so each variant gets every number.

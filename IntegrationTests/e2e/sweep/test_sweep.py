@@ -24,6 +24,7 @@ def example(tmp_path):
 
 
 @pytest.mark.any_pytest
+@pytest.mark.slow
 def test_planted_bugs_are_found_and_reproduce(applications, cli):
     result = run_pytest(applications, "suite.py", SWEEP, "--scheduler0-mock-save", "saved")
     assert findings(result.stdout) == {
@@ -53,6 +54,7 @@ def test_planted_bugs_are_found_and_reproduce(applications, cli):
 
 
 @pytest.mark.any_pytest
+@pytest.mark.slow
 def test_correct_twins_have_no_findings(applications):
     result = run_pytest(applications, "suite.py", SWEEP, CORRECT="1")
     assert re.search(r"Sweep: no findings in \d+ variants of 9 tests", result.stdout), result.stdout
@@ -60,6 +62,7 @@ def test_correct_twins_have_no_findings(applications):
     assert result.returncode == 0
 
 
+@pytest.mark.slow
 def test_the_example_has_the_same_findings_under_xdist_and_in_the_report(example):
     alone = run_pytest(example, SWEEP)
     assert causes(alone.stdout) == {"daylight-saving", "response-lost:createJobs", "webhook-twice"}, alone.stdout
@@ -175,6 +178,7 @@ def test_markers_and_options_reproduce_and_accept(sweep):
     assert "1 failed, 1 passed" in misspelt.stdout.splitlines()[-1]
 
 
+@pytest.mark.slow
 def test_sweep_all_keeps_its_budget_and_time_limit_and_fails_on_risks(sweep):
     result = sweep(COUNTS_JOBS, f"{SWEEP}-all", f"{SWEEP}-budget", "20", f"{SWEEP}-timeout", "5")
     assert "over the budget of 20 variants per test" in result.stdout

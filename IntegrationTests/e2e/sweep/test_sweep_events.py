@@ -40,6 +40,7 @@ def test_the_correct_service_has_no_findings(service):
         ("gives-up-silently", "test_cancel", {"outage:listJobs"}, "gave up, and did not report the error"),
     ],
 )
+@pytest.mark.slow
 def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug, test, expected, words):
     limit = [f"{SWEEP}-timeout", "5"] if bug == "polls-forever" else []
     result = run_pytest(service, f"suite.py::{test}", SWEEP, "--scheduler0-mock-save", "saved", *limit, BUG=bug)
@@ -63,6 +64,7 @@ def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug
         ("deletes-first", "test_postpone", "transient-503:createJobs", "had deleted the old job first"),
     ],
 )
+@pytest.mark.slow
 def test_a_risk_is_listed_and_does_not_fail_the_run(service, bug, test, cause, words):
     result = run_pytest(service, f"suite.py::{test}", SWEEP, BUG=bug)
     assert (result.returncode, findings(result.stdout)) == (0, set()), result.stdout
