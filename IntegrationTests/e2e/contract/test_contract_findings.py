@@ -130,16 +130,16 @@ def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
     assert '"tag">known deviation<' in (tmp_path / "html").read_text()
 
 
-@pytest.mark.parametrize("release, was_split", [("48bf352", True), ("284c0ab", False)])
+@pytest.mark.parametrize("release, was_split", [("48bf352", True), ("284c0ab", False), ("1afe4c1", False)])
 def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path, release, was_split):
     baseline = ["--baseline", ROOT / f"Fixtures/releases/{release}/contract-baseline.json"]
-    # The profile of those releases did not have these deviations.
+    # Before 0.6.0, the profile did not have these deviations.
     later = [
         "projects-lose-authors", "zero-is-a-value", "deleting-twice-succeeds", "negative-retries-accepted",
         "unknown-accounts-unchecked", "unknown-features-removed", "trailing-text-ignored", "any-path-is-restored",
         "empty-executor-list-is-short",
     ]
-    with mock(profile="server", no_quirk=later, backup_dir=tmp_path) as url:
+    with mock(profile="server", no_quirk=[] if release == "1afe4c1" else later, backup_dir=tmp_path) as url:
         result = run("contract", "--base-url", url, *OPERATOR, "--except", "runs,quotas", *baseline)
         assert result.returncode == 0, result.stdout
         assert ("write it again with --write-baseline" in result.stdout) == was_split
