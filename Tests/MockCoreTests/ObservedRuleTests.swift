@@ -31,12 +31,6 @@ import WireJSON
         #expect(uniqueID?.dropLast(64).hasSuffix(planned.utf8.map { String($0, radix: 16) }.joined()) == true)
     }
 
-    private func warnings(_ test: TestWorld) -> [String] {
-        (test.control("GET", "differences").json["differences"]?.arrayValue ?? []).compactMap {
-            $0["name"]?.stringValue
-        }
-    }
-
     private func dailyJob(_ test: TestWorld, end: JSON = nil, status: JSON = "active") -> Int64 {
         test.soundJob(["spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z", "endDate": end, "status": status])
     }
@@ -47,7 +41,7 @@ import WireJSON
         let job = dailyJob(test, end: "2026-01-02T09:00:00Z")
         try test.advance(by: span)
         #expect(test.update(job, ["endDate": "2026-01-04T09:00:00Z", "status": "active"]).status == 200)
-        #expect(warnings(test) == expected)
+        #expect(test.differences == expected)
     }
 
     @Test func featureThreeWarnsOfAFirstRunThatIsMadeUp() throws {
@@ -55,7 +49,7 @@ import WireJSON
         _ = dailyJob(test, status: "inactive")
         try test.advance(by: "P2D")
         #expect(test.call("PUT", "/accounts/123/feature", ["featureId": 3]).status == 201)
-        #expect(warnings(test) == ["first-run-at-start-date"])
+        #expect(test.differences == ["first-run-at-start-date"])
     }
 
     @Test(arguments: ["P1D", "P70D"])
@@ -68,7 +62,7 @@ import WireJSON
                 test.call("POST", "/executions/cleanup-old-logs", ["accountId": "123", "retentionMonths": 1]).status
                     == 200)
         }
-        #expect(warnings(worlds[0]).contains("cleanup-retires-jobs") == (worlds[1].get(1)["status"] == "inactive"))
+        #expect(worlds[0].differences.contains("cleanup-retires-jobs") == (worlds[1].get(1)["status"] == "inactive"))
     }
 
     @Test func aDelayedTaskDoesNotMoveADate() throws {

@@ -46,8 +46,9 @@ package struct Suite: Sendable {
         }
         let took = (ContinuousClock.now - started) / .milliseconds(1)
         let leftovers = session.leftovers
-        let availability = recorder.state.withLock { $0.availability }
-        let (left, routes) = recorder.state.withLock { ($0.created.rows.count, $0.routes) }
+        let (left, routes, availability) = recorder.state.withLock {
+            ($0.created.rows.count, $0.routes, $0.availability)
+        }
         recorder.change { report in
             report.durationMilliseconds = took
             report.isInterrupted = Task.isCancelled

@@ -27,7 +27,7 @@ struct StoredValues {
     /// The real server ignores the `description` and the `tags` of a registration.
     static func localExecutor(_ test: TestContext) -> StoredValues {
         let values: JSONObject = ["command": "sh -c 'echo \"$HOME\" && true' >/dev/null", "workingDir": "/srv/My App"]
-        return named(values, "registerLocalExecutor", "/local-executors", test)
+        return named(values, "registerLocalExecutor", "/local-executors", readFrom: "/executors", test)
     }
 
     static func job(_ fixture: JobFixture, _ test: TestContext) -> StoredValues {
@@ -47,15 +47,16 @@ struct StoredValues {
         }
     }
 
-    private static func named(_ values: JSONObject, _ operationID: String, _ path: String, _ test: TestContext)
+    private static func named(
+        _ values: JSONObject, _ operationID: String, _ path: String, readFrom: String? = nil, _ test: TestContext
+    )
         -> StoredValues
     {
         let marks: JSONObject = ["name": .string("Über \(test.unique())"), "createdBy": .string(test.author)]
         return StoredValues(test: test, operationID: operationID, values: JSONObject(marks.members + values.members)) {
             body in
             let response = try test.expect(await test.raw("POST", path, body), status: 201)
-            return
-                "\(path.replacing("local-", with: ""))/\(try test.require(CreatedRows.id(of: response.data), "an id"))"
+            return "\(readFrom ?? path)/\(try test.require(CreatedRows.id(of: response.data), "an id"))"
         }
     }
 
