@@ -33,7 +33,7 @@ package struct Timers {
 
     /// If `subject` is nil, any timer of that name counts.
     package func isSet(_ name: String, subject: Int64? = nil) throws -> Bool {
-        try db.count("SELECT COUNT(*) FROM timers WHERE name = ?1 AND (?2 IS NULL OR subject = ?2)", [name, subject])
-            > 0
+        let range: SQLArguments = [name, subject ?? Int64.min, subject ?? Int64.max]
+        return try db.count("SELECT COUNT(*) FROM timers WHERE name = ? AND subject BETWEEN ? AND ?", range) > 0
     }
 }

@@ -105,7 +105,7 @@ import WireJSON
     @Test func aCompletedOrEndedJobCannotBeReactivated() throws {
         let once = test.job(["startDate": "2026-01-01T00:00:00Z"])
         let ended = test.job(["spec": "0 * * * *", "endDate": "2026-01-01T02:30:00Z"])
-        try test.advance(by: "PT2H10M")
+        try test.advance(by: "PT2H40M")
         for (job, reason) in [(once, "completed"), (ended, "ended")] as [(Int64, JSON)] {
             change(job, ["status": "active"])
             #expect(test.get(job)["status"] == "inactive")

@@ -54,6 +54,18 @@ import WireJSON
         for plan in plans { #expect(plan.contains("INDEX"), "\(table): \(plan)") }
     }
 
+    /// The quirks sort by expressions. SQLite uses an index only if it has the same ones, as these do by construction.
+    @Test(.needs("python3"), arguments: ["start_date", "end_date", "retry_max", "date_created"], ["ASC", "DESC"])
+    func anOrderThatAQuirkChangesHasAnIndexOfItsOwn(column: String, direction: String) throws {
+        let file = try #require(StateTests.database(true))
+        let test = try TestWorld({ $0.profile = .server }, database: file)
+        #expect(test.call("GET", "/jobs?orderBy=\(column)&orderByDirection=\(direction)").status == 200)
+        let indexes = try StateTests.query(["SELECT sql FROM sqlite_master WHERE tbl_name = 'jobs'"], at: file)
+        let text = ["start_date": "start_text", "end_date": "end_text"][column]
+        let term = text ?? (direction == "DESC" ? "\(column) DESC" : column)
+        #expect(indexes.contains { $0.hasPrefix("CREATE INDEX") && $0.contains(term) }, "\(indexes)")
+    }
+
     @Test(.needs("python3")) func filtersAreIndexedToo() throws {
         let file = try #require(StateTests.database(true))
         let test = try TestWorld(database: file)

@@ -340,8 +340,14 @@ extension TestWorld {
         case .doubleBody: return call("PUT", "/jobs/1").text
         case .zeroDates: return call("GET", "/jobs/\(soundJob())").text
         case .patchNeedsTrigger, .schedulerNeverRecovers, .endlessCronSearch, .unusualClockChanges,
-            .finishedJobsCrashServer:
+            .finishedJobsCrashServer, .reportsCrashServer, .runningJobsAreRequeued:
             return ""
+        case .newExecutorsAreTrimmed:
+            return status("POST", "/local-executors", ["name": " ", "command": "true", "createdBy": "t"])
+        case .platformIsBedrock, .promptSearchIgnoresCase:
+            call("POST", "/ai/prompt", ["prompt": "Remind me every day at 9am"])
+            let query = quirk == .platformIsBedrock ? "provider=bedrock" : "search=9AM"
+            return call("GET", "/ai/prompt-requests?\(query)").data["total"]?.text ?? ""
         case .noAllowHeader: return "\(call("PATCH", "/jobs").headers.count)"
         }
     }

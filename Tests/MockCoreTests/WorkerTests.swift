@@ -123,12 +123,13 @@ import WireJSON
     }
 
     @Test(arguments: [["endDate": "2026-01-01T01:30:00Z"], ["spec": ""]] as [JSONObject])
-    func aJobStaysInThePullUntilItsLastRunIsReported(changes: JSONObject) throws {
+    func aJobStaysInThePullUntilItsLastRunIsReportedAndItHasEnded(changes: JSONObject) throws {
         hourly(changes)
         #expect(try begin("1h") == "01:00")
         #expect(test.call("GET", "/local-executors/457/jobs").data[0]?["id"] == 1)
         report("01:00")
         #expect(step() == "1/1/0")
+        if changes["endDate"] != nil { try test.advance(by: "30m") }
         #expect(test.call("GET", "/local-executors/457/jobs").data == [])
     }
 

@@ -149,7 +149,8 @@ struct SendTimeRequestTests {
         arguments: [
             ("working_hours", ["start": "22:00", "end": "06:00"], 40, 0),
             ("working_hours", ["start": "07:00", "end": "24:00"], 85, 50),
-            ("working_hours", ["start": "10:00:00", "end": "12:00"], 10, 15),
+            ("working_hours", ["start": "10:00:00", "end": "12:00"], 10, 10),
+            ("working_hours", ["start": "10:00", "end": "11:00 AM"], 35, 5),
             ("working_hours", ["start": "09:00", "end": "17:00", "days": ["Monday", "tue"]], 16, 8),
             ("working_hours", ["start": "7:00", "end": "5pm"], 50, 50),
             ("working_hours", ["start": "22:00"], 0, 0), ("working_hours", ["days": ["xyz"]], 0, 0),

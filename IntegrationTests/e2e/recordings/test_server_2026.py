@@ -5,6 +5,7 @@ import json
 import re
 from concurrent.futures import ThreadPoolExecutor
 from fnmatch import fnmatchcase
+from urllib.request import urlopen
 
 import pytest
 from scheduler0_mock import Server
@@ -23,6 +24,7 @@ def read(kind):
 
 CONVERSATIONS = read("conversations")
 TIMELINES = read("timelines")
+RESTARTS = read("restarts")
 SLOW = [name for name, case in TIMELINES.items() if is_slow(case["timeline"])]
 # The slow timelines come last, and play in the background until then.
 TIMELINE_NAMES = sorted(TIMELINES, key=SLOW.__contains__)
@@ -31,15 +33,19 @@ INTENDED = [place for entry in json.loads((FOLDER / "intended.json").read_text()
 # The default profile's warnings. Each has been compared with its recording, and no other timeline has any.
 WARNINGS = {
     "aggregation-fails": ["attempts-are-paid", "retries-of-retries"],
+    "aggregation-second-attempt": ["attempts-are-paid", "retries-of-retries"],
     "batch": ["idle-jobs-stay-idle"],
     "cron": ["first-run-at-start-date"],
     "delete-job-and-executor": ["deleted-executors-work", "deleted-jobs-readable"],
     "delete-project": ["deleted-jobs-readable"],
     "end-between-runs": ["runs-after-end-date"],
     "feature-3-after-quota": ["feature-three-requeues-jobs", "quota-checked-after-attempt"],
+    "feature-3-during-retry": ["retries-of-retries", "running-jobs-are-requeued"],
     "local": ["local-jobs-log-first-run", "no-leases", "pull-lists-inactive-jobs"],
     "local-to-webhook": ["idle-jobs-stay-idle", "local-jobs-log-first-run", "no-leases"],
     "no-start-date": ["cron-seconds-first", "first-run-at-once"],
+    "no-start-date-cannot-pause": ["first-run-at-once"],
+    "no-start-date-in-a-zone": ["first-run-at-once"],
     "one-time": ["finished-jobs-crash-server", "idle-jobs-stay-idle"],
     "pause": ["idle-jobs-stay-idle"],
     "postpone-recurring": ["planned-run-stays"],
@@ -60,9 +66,21 @@ WARNINGS = {
     "update-dates": ["planned-run-stays", "runs-after-end-date"],
     "update-during-retries": ["attempts-keep-their-request", "executor-update-answers-first", "retries-of-retries"],
     "updates": ["executor-update-answers-first"],
+    "warning-deleted-executor": ["deleted-executors-work"],
+    "warning-past-date": ["zulu-dates-are-local"],
     "zone": ["first-run-at-start-date"],
+    "zone-and-update": ["runs-after-end-date"],
     "zone-and-z": ["zulu-dates-are-local"],
 }
+# No profile imitates these, so both warn of them.
+CRASHES = {
+    "finished-jobs-crash-server": ["feature-3-after-one-time", "restart-after-reactivation"],
+    "reports-crash-server": ["feature-3-after-report", "restart-after-failure-report", "restart-after-report"],
+    "running-jobs-are-requeued": ["feature-3-during-one-time-retry"],
+    "endless-cron-search": ["spec-without-next-run"],
+}
+# These crashes depend on all accounts' tasks since the last restart, so the manual describes them instead.
+UNPREDICTABLE = ["create-during-call-after-restart", "create-during-retry-after-feature-3"]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -136,7 +154,7 @@ def test_jobs_run_as_recorded(play, name):
     assert_only_intended(
         f"timelines/{name}", differing_places(f"timelines/{name}", TIMELINES[name]["recording"], happened)
     )
-    assert {warning["name"] for warning in warnings} == {"finished-jobs-crash-server"} & set(WARNINGS.get(name, []))
+    assert {warning["name"] for warning in warnings} == CRASHES.keys() & WARNINGS.get(name, [])
 
 
 @pytest.mark.parametrize("name", TIMELINE_NAMES)
@@ -150,18 +168,42 @@ def test_the_default_profile_warns_of_what_the_recording_shows(play, name):
         assert names
     if "attempts-are-paid" in names:
         assert happened["quota"] > recording["quota"]
+    if "runs-after-end-date" in names:
+        timeline = TIMELINES[name]["timeline"]
+        end = min(int(second) for second in re.findall(r'"endDate": "<at (\d+)', json.dumps(timeline["steps"])))
+        last_plan = max(int(row[5].split("s")[0]) for row in recording["log"] if row[2] == 0)
+        assert last_plan > end or end > timeline["seconds"]
 
 
 @pytest.mark.parametrize("profile", ["documented", "server"])
-@pytest.mark.parametrize("crash", ["feature-3-after-one-time", "restart-after-reactivation"])
-def test_what_crashed_the_real_server_is_reported(crash, profile):
+def test_what_crashed_the_real_server_is_reported_and_nothing_else(profile):
+    reported = {}
     with Server(api_level="1.2", clock="real", profile=profile) as server:
-        _, warnings = Play(server.url, read("restarts")[crash]["timeline"]).run()
-    assert "finished-jobs-crash-server" in [warning["name"] for warning in warnings]
+        for name, case in RESTARTS.items():
+            # No warning depends on a slow receiver, which would make the timeline play in real time.
+            timeline = {**case["timeline"], "receiver": {}} if is_slow(case["timeline"]) else case["timeline"]
+            for warning in Play(f"{server.url}/worlds/{name}", timeline).run()[1]:
+                reported.setdefault(warning["name"], []).append(name)
+    assert {name: reported.get(name) for name in CRASHES} == CRASHES
+    crashed = {name for name, case in RESTARTS.items() if "outcome" in case}
+    assert crashed == {*UNPREDICTABLE, *sum(CRASHES.values(), [])} - {"spec-without-next-run"}
 
 
-@pytest.mark.parametrize("page", ["README.md", "docs/evidence/observed.md"])
-def test_the_manual_has_the_measured_shares(converse, play, page):
+def test_the_default_profile_predicts_no_other_status_than_the_recorded_one():
+    """A warning that names a status is right, and the mock's own status is the recorded one if there is no warning."""
+    with Server(api_level="1.2", clock="real", empty=True) as server:
+        conversations.play(server.url, conversations.FIRST_CUSTOMER)
+        for name in ["deleted-executor", "executor-spaces", "test-invoke-job", "unused-fields"]:
+            conversation = conversations.Conversation(server.url)
+            for line, step in enumerate(CONVERSATIONS[name], 2):
+                status, recorded = conversation.play(step)["status"], step["response"]["status"]
+                with urlopen(f"{server.url}/__admin/requests?limit=1") as log:
+                    warnings = [each["sentence"] for each in json.load(log)["requests"][0]["differences"]]
+                predicted = {int(each) for each in re.findall(r"returns (\d{3})", " ".join(warnings))}
+                assert predicted <= {recorded} and (warnings or status == recorded), (name, line, warnings)
+
+
+def test_the_manual_has_the_measured_shares(converse, play):
     responses = [(recorded, got) for name in CONVERSATIONS for _, recorded, got in converse(name)]
     statuses = sum(recorded["status"] == got["status"] for recorded, got in responses)
     equal = sum(not conversations.differences(recorded, got) for recorded, got in responses)
@@ -170,5 +212,5 @@ def test_the_manual_has_the_measured_shares(converse, play, page):
         f"{statuses} of {len(responses)} statuses, {equal} whole responses ({equal / len(responses):.1%}) "
         f"and {runs} of {len(TIMELINES)} timelines"
     )
-    is_stated = shares in (ROOT / page).read_text()
+    is_stated = shares in (ROOT / "docs/evidence/observed.md").read_text()
     assert is_stated, shares

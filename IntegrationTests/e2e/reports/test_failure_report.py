@@ -124,3 +124,20 @@ def test_it_says_why_a_handler_was_not_called(scheduler0_mock):
     text = scheduler0_mock.call("GET", "test/summary")["text"]
     for words in ["job 1, one-time: completed", "/due (redirected, as GET)", "deliveries is simulated"]:
         assert words in text
+
+
+def test_under_server_the_quirks_that_change_runs_come_first(scheduler0_mock):
+    scheduler0_mock.call("PUT", "settings", {"profile": "server"})
+    dates = {"startDate": "2026-01-01T09:00:00-05:00", "endDate": "2026-01-04T23:59:59-05:00"}
+    send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "timezone": "America/New_York", **dates}])
+    send(scheduler0_mock, "GET", "/api/v1/jobs/1")
+    scheduler0_mock.advance(days=9)
+    text = report(scheduler0_mock)
+    assert text.index("runs-after-end-date") < text.index("dates-keep-offset")
+
+
+def test_a_test_invocation_that_calls_its_receiver_keeps_its_warning(scheduler0_mock):
+    body = {"job": {"startDate": "2036-05-01T09:00:00"}}
+    assert send(scheduler0_mock, "POST", "/api/v1/executors/456/test-invoke", body)[0] == 200
+    [request] = scheduler0_mock.call("GET", "requests")["requests"]
+    assert (request["at"], request["differences"][0]["name"]) == ("2026-01-01T00:00:00Z", "dates-need-offset")

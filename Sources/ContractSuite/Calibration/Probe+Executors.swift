@@ -85,6 +85,13 @@ extension Probe {
             try await server.postExecutor(["type": "my-local-type"])
                 .decides("an executor of type my-local-type", present: 201, absent: .error(400, "type"))
         },
+        Probe("new-executors-are-trimmed") { server in
+            let name = server.test.unique()
+            let found = try await server.postExecutor(["name": .string(" \(name) ")]).required(201).field("name")
+            return Result(
+                present: found == .string(name), absent: found == .string(" \(name) "),
+                "an executor's name is returned \(found == .string(name) ? "without" : "with") the spaces around it")
+        },
         Probe("pull-lists-inactive-jobs") { server in
             let executor = try await server.executor()
             let inactive = try await server.job(["executorId": .int(executor)])
@@ -108,8 +115,6 @@ extension Probe {
             try server.needs(.usersExecutions)
             let job = try await server.reportedJob(states: [1], ["spec": nil, "status": "active"])
             let status = try await server.read("/jobs/\(job)").field("status")
-            // A finished one-time job that is still active may keep the real server from starting (inferred).
-            _ = try await server.delete("/jobs/\(job)")
             return Result(
                 present: status == "active", absent: status == "inactive",
                 "after its reported run, a one-time job is \(status.text)")

@@ -86,6 +86,8 @@ extension Prober {
     }
 
     /// A new job for which its local executor has reported one run in each state, a year apart.
+    ///
+    /// With a `nextExecutionTime`, the report of a one-time job would crash the real server at every later start.
     func reportedJob(states: [Int64], _ changes: JSONObject = [:], offset: String = "Z") async throws -> Int64 {
         let executor = try await executor()
         let job = try await job(JSONObject(changes.members + [("executorId", .int(executor))]))
@@ -93,7 +95,7 @@ extension Prober {
             [
                 "jobId": .int(job), "uniqueId": .string(test.unique()), "state": .int(state),
                 "lastExecutionTime": .string("\(2020 + index)-01-01T00:00:00\(offset)"),
-                "nextExecutionTime": .string(Self.start), "executionVersion": .int(Int64(index + 1)),
+                "executionVersion": .int(Int64(index + 1)),
             ]
         }
         try await send("POST", "/local-executors/\(executor)/executions", .array(reports)).required(200)

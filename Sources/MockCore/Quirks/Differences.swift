@@ -102,7 +102,12 @@ public final class Differences {
         pending?.contains { $0.condition.isStatus && $0.condition.holds(status) } ?? false
     }
 
-    func dropPredictedStatuses() { pending?.removeAll(where: \.condition.isStatus) }
+    func dropPredictedStatuses(where isFalse: (Int) -> Bool) {
+        pending?.removeAll { if case .status(let status) = $0.condition { isFalse(status) } else { false } }
+    }
+
+    /// Whether the current request may differ because of this quirk.
+    func hasNoted(_ quirk: Quirk) -> Bool { pending?.contains { $0.difference.name == quirk.name } ?? false }
 
     func beginRequest() { pending = [] }
 

@@ -35,6 +35,10 @@ enum OldRule {
     case systemAccountStaysMissing
     /// The quirks were as they had been read in the server's source, without what running it has added and corrected.
     case quirksAsRead
+    /// The quirks lacked what random requests and timelines have shown of the real server.
+    case quirksAsFirstRecorded
+    /// A recurring job became inactive as soon as it had no run left, even before its endDate.
+    case jobsEndWithTheirLastRun
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -47,6 +51,7 @@ enum OldRule {
         case .sinksHaveOneAddress, .noLenientGoTimes, .runsOfOneInstantMerge: 3
         case .nestedTriggersIgnoreJobDefaults, .systemAccountStaysMissing: 4
         case .quirksAsRead: 5
+        case .quirksAsFirstRecorded, .jobsEndWithTheirLastRun: 6
         }
     }
 }
@@ -56,14 +61,17 @@ extension WorldOptions {
 
     /// The quirks of the release whose rules this world follows.
     var knownQuirks: Set<Quirk> {
-        guard usesOldRule(.quirksAsRead) else { return Quirk.all }
-        let firstUnknown: Quirk = usesOldRule(.noReportOrBackupQuirks) ? .reportedJobsStayActive : .strictTimeWindows
-        return Set(Quirk.allCases.prefix(firstUnknown.rawValue))
+        guard usesOldRule(.quirksAsFirstRecorded) else { return Quirk.all }
+        var firstUnknown = Quirk.reportsCrashServer
+        if usesOldRule(.quirksAsRead) { firstUnknown = .strictTimeWindows }
+        if usesOldRule(.noReportOrBackupQuirks) { firstUnknown = .reportedJobsStayActive }
+        let known = Set(Quirk.allCases.prefix(firstUnknown.rawValue))
+        return usesOldRule(.quirksAsRead) ? known : known.intersection(Quirk.all)
     }
 
     /// The quirks that are switched by name. Those that the replayed release did not know are off, and do not warn.
     var quirkSwitches: [String: Bool] {
-        guard usesOldRule(.quirksAsRead) else { return quirks }
+        guard usesOldRule(.quirksAsFirstRecorded) else { return quirks }
         return Quirk.all.subtracting(knownQuirks).reduce(into: quirks) { $0[$1.name] = false }
     }
 }

@@ -35,32 +35,34 @@ extension Quirk {
         case .cronSecondsFirst:
             QuirkFacts(
                 [18, 19], "A five-field cron spec starts with the minute, a six-field spec with the second.",
-                server: "The first field is always the second. A five-field spec has no day of the week.",
+                server: "The first field of a cron spec is always the second. A five-field spec has no day of the "
+                    + "week.",
                 instead: "Write six fields: `0 0 9 * * *` for 09:00 each day.",
                 evidence: .run)
         case .firstRunAtOnce:
             QuirkFacts(
                 [74, 76], "A recurring job without startDate first runs at the next time that matches its spec.",
-                server: "The job runs immediately and then follows its spec. startDate is set to the creation time.",
+                server: "A job without startDate runs immediately and then follows its spec. Its startDate is the "
+                    + "creation time in Z, so outside UTC the first PUT moves it, and can return 400.",
                 instead: "Send a startDate that matches the spec.",
                 evidence: .unlike2024("the first run follows the spec"))
         case .firstRunAtStartDate:
             QuirkFacts(
                 [75], "A recurring job follows its spec from startDate on.",
-                server: "The first run is at startDate, even if that time does not match the spec.",
+                server: "A job first runs at startDate, even if that time does not match the spec.",
                 instead: "Send a startDate that matches the spec.",
                 evidence: .unlike2024("it ignores startDate and endDate"))
         case .zuluDatesAreLocal:
             QuirkFacts(
                 [73], "A date that ends in Z is in UTC.",
-                server: "The date is read as local time in the job's time zone. `+00:00` is stored as Z, so the "
-                    + "next PUT moves it.",
+                server: "A job's date that ends in Z is read as local time in the job's time zone. `+00:00` is stored "
+                    + "as Z, so the next PUT moves it.",
                 instead: "Send dates with the offset of the job's time zone: `2026-01-01T09:00:00-05:00`.")
         case .plannedRunStays:
             QuirkFacts(
                 [77], "Changing a job's dates or time zone takes effect immediately.",
-                server: "The run that is already scheduled does not move, and a new startDate affects no run at "
-                    + "all.",
+                server: "An update does not move the run that is already scheduled, and a new startDate affects no "
+                    + "run at all.",
                 instead: "To reschedule a job, delete it and create a new one.")
         case .idleJobsStayIdle:
             QuirkFacts(
@@ -80,23 +82,23 @@ extension Quirk {
         case .attemptsArePaid:
             QuirkFacts(
                 [84], "Each run counts once against the account's execution quota.",
-                server: "Each attempt counts, but not each of its webhook calls.",
+                server: "Each attempt of a run counts against the execution quota, but not each of its webhook calls.",
                 instead: "Leave room in the execution quota for retries.")
         case .executionsNeverRenewed:
             QuirkFacts(
                 [86], "The execution quota is renewed every month, at nextResetDate.",
-                server: "The quota is never renewed, and the jobs that it stops stay inactive.",
+                server: "The execution quota is never renewed, and the jobs that it stops stay inactive.",
                 instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.",
                 evidence: .source)
         case .noLeases:
             QuirkFacts(
                 [92], "A local executor renews a lease with each pull. A run that no executor pulled fails.",
-                server: "There are no leases. A run that no executor pulled is not logged.",
+                server: "Local executors have no leases. A run that no executor pulled is not logged.",
                 instead: "Monitor the local executor directly: the execution log does not show that it has stopped.")
         case .lastExecutionUnset:
             QuirkFacts(
                 [79], "lastExecutionDate is the time of a job's last run.",
-                server: "lastExecutionDate is always `0001-01-01T00:00:00Z`.",
+                server: "A job's lastExecutionDate is always `0001-01-01T00:00:00Z`.",
                 instead: "Read dateCreated from GET /executions with `state=success` or `state=failed`.",
                 isReported: false,
                 evidence: .run)
@@ -113,13 +115,15 @@ extension Quirk {
         case .pastDatesRefused:
             QuirkFacts(
                 [43], "startDate and endDate may be in the past.",
-                server: "A new job with a past date is rejected with 400.",
-                instead: "Send a startDate and endDate in the future.",
+                server: "A new job with a past date is rejected with 400. The present instant has passed when the "
+                    + "request arrives.",
+                instead: "Send a startDate and endDate in the future. To run a job now, start it a few seconds from "
+                    + "now.",
                 evidence: .unlike2024("it accepts past dates"))
         case .datesNeedOffset:
             QuirkFacts(
                 [72], "Dates without a UTC offset or a time are not mentioned.",
-                server: "Such dates are rejected with 422.",
+                server: "A job's date without a UTC offset or a time is rejected with 422.",
                 instead: "Send full RFC 3339 dates: `2026-01-01T09:00:00+01:00`.",
                 evidence: .run)
         case .retryMaxThree:
@@ -131,32 +135,32 @@ extension Quirk {
         case .specImmutable:
             QuirkFacts(
                 [43], "PUT can change a job's spec.",
-                server: "A different spec is rejected with 400.",
+                server: "A PUT with a different spec is rejected with 400.",
                 instead: "To change the spec, delete the job and create a new one.",
                 evidence: .partlyRun("it keeps the spec but returns 200"))
         case .updateNeedsProject:
             QuirkFacts(
                 [22], "PUT /jobs/{id} requires only modifiedBy and can move the job to another project.",
-                server: "A request without projectId is rejected with 404. The project never changes.",
+                server: "A job's PUT without projectId is rejected with 404. The project never changes.",
                 instead: "Send the job's current projectId with each PUT.",
                 evidence: .partlyRun("it keeps the project but does not require projectId"))
         case .deletedJobsReadable:
             QuirkFacts(
                 [69], "A deleted job returns 404.",
-                server: "GET still returns the job, with deletedBy and dateModified. It has no status, or `deleted` "
-                    + "if its project was deleted. A second DELETE returns 204.",
+                server: "GET still returns a deleted job, with deletedBy and dateModified. It has no status, or "
+                    + "`deleted` if its project was deleted. A second DELETE returns 204.",
                 instead: "Treat a job that has deletedBy as deleted.",
                 evidence: .unlike2024("it returns 404"))
         case .deletedJobsComeBack:
             QuirkFacts(
                 [70], "A deleted job cannot be updated.",
-                server: "PUT restores the deleted job.",
+                server: "PUT restores a deleted job.",
                 instead: "Do not send PUT for a job that may have been deleted.",
                 evidence: .unlike2024("it returns 404"))
         case .deletedOwnersAccepted:
             QuirkFacts(
                 [71], "A job cannot refer to a deleted project or executor.",
-                server: "Such a job is accepted.",
+                server: "A new job may refer to a deleted project or executor, and an update to a deleted executor.",
                 instead: "Check that the project and the executor exist before creating a job.",
                 evidence: .unlike2024("it rejects a deleted project"))
         case .systemAccountUnchecked:
@@ -167,56 +171,58 @@ extension Quirk {
         case .taskEventsFirst:
             QuirkFacts(
                 [28], "GET /async-tasks/{id} waits for the task to finish and returns it with its output.",
-                server:
-                    "A GET that had to wait returns state 1 or state 2 with empty output and a dateCreated in year 1.",
+                server: "A GET that had to wait for a task returns state 1 or state 2 with empty output and a "
+                    + "dateCreated in year 1.",
                 instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isReported: false,
                 evidence: .runIn2024)
         case .unknownExecutorIsZero:
             QuirkFacts(
                 [24], "GET returns 404 for an unknown executor.",
-                server: "GET returns 200 with id 0 and empty fields. A deleted executor is returned in full.",
+                server: "GET of an unknown executor returns 200 with id 0 and empty fields. A deleted executor is "
+                    + "returned in full, with the deletion as its dateModified.",
                 instead: "Treat an executor with id 0 as not found.")
         case .unknownExecutorDeleteIsBadRequest:
             QuirkFacts(
                 [47], "DELETE returns 404 for an unknown executor.",
-                server: "DELETE returns 400 with a message about the account.",
+                server: "DELETE of an unknown executor returns 400 with a message about the account.",
                 instead: "Treat both 400 and 404 as not found.")
         case .deletedExecutorsWork:
             QuirkFacts(
                 [91], "A deleted executor no longer exists, and its jobs fail.",
-                server: "The executor is only hidden from lists. It can be updated, test-invoked and pulled, and "
-                    + "its jobs still run.",
+                server: "A deleted executor is only hidden from lists. It can be updated, test-invoked and pulled, "
+                    + "and its jobs still run.",
                 instead: "Delete an executor's jobs before deleting the executor.")
         case .executorUpdateNeedsType:
             QuirkFacts(
                 [88], "PUT /executors/{id} accepts a single field.",
-                server: "A request without type is rejected with 400.",
+                server: "An executor's PUT without type is rejected with 400.",
                 instead: "Send name, type and all fields of that type with each PUT.")
         case .executorUpdateClears:
             QuirkFacts(
                 [89], "PUT /executors/{id} keeps an omitted name or command.",
-                server: "An omitted name is cleared, like description, tags, workingDir and payloadAggregation. A "
-                    + "local executor without command is rejected.",
+                server: "An executor's PUT clears an omitted name, like description, tags, workingDir and "
+                    + "payloadAggregation. A local executor without command is rejected.",
                 instead: "Send all of the executor's fields with each PUT.")
         case .executorUpdateAnswersFirst:
             QuirkFacts(
                 [23], "PUT /executors/{id} returns the updated executor.",
-                server: "The response contains executor 1, whichever executor was updated.",
+                server: "The response to an executor's PUT contains executor 1, whichever executor was updated.",
                 instead: "Read the executor again after PUT.")
         case .anyExecutorType:
             QuirkFacts(
                 [90], "An executor's type is one of three values.",
-                server: "Any string that contains one of the three values is accepted.",
+                server: "Any string that contains `webhook_url`, `cloud_function` or `local` is accepted as an "
+                    + "executor's type.",
                 instead: "Set type to `webhook_url`, `cloud_function` or `local`.")
         case .pullListsInactiveJobs:
             QuirkFacts(
                 [21], "A local executor pulls only active jobs.",
-                server: "The response also contains inactive and ended jobs.",
+                server: "A local executor's pull also returns inactive and ended jobs.",
                 instead: "Skip jobs whose status is not active or whose endDate has passed.")
         case .anyReportState:
             QuirkFacts(
                 [93], "The state of a reported run is 0, 1 or 2.",
-                server: "Any number is accepted.",
+                server: "Any number is accepted as the state of a reported run.",
                 instead: "Report only the states 0, 1 and 2.")
         case .archivedAuthenticates:
             QuirkFacts(
@@ -232,7 +238,8 @@ extension Quirk {
         case .missingAccountIsServerError:
             QuirkFacts(
                 [55], "A missing X-Account-ID returns 400.",
-                server: "An operator gets 500 from /ai/settings, /ai/prompt-requests and /local-executors.",
+                server: "Without X-Account-ID, an operator gets 500 from /ai/settings, /ai/prompt-requests and "
+                    + "/local-executors.",
                 instead: "Always send X-Account-ID.")
         case .scopesRequired:
             QuirkFacts(
@@ -242,42 +249,43 @@ extension Quirk {
         case .plaintextSecretOnly:
             QuirkFacts(
                 [3], "A new credential's secret is in apiSecret.",
-                server: "The secret is only in plaintextSecret.",
+                server: "A new credential's secret is only in plaintextSecret.",
                 instead: "Read the secret from plaintextSecret.", isReported: false,
                 evidence: .unlike2024("it returns apiSecret on every read"))
         case .unknownCredentialIsBadRequest:
             QuirkFacts(
                 [46], "An unknown credential returns 404.",
-                server: "GET and DELETE return 400 with `code: 404` in the message.",
+                server: "GET and DELETE of an unknown credential return 400 with `code: 404` in the message.",
                 instead: "Treat both 400 and 404 as not found.",
                 evidence: .partlyRun("GET returns 400 but DELETE returns 204"))
         case .bodyIdWins:
             QuirkFacts(
                 [66], "PUT updates the credential or executor whose ID is in the path.",
-                server: "An id in the body overrides the ID in the path.",
+                server: "In the PUT of a credential or executor, an id in the body overrides the ID in the path.",
                 instead: "Do not send id in the body.",
                 evidence: .partlyRun("credentials only, as it has no executors"))
         case .projectSyntaxIsBadRequest:
             QuirkFacts(
                 [56], "Malformed JSON or a field of the wrong type returns 422.",
-                server: "Creating or updating a project returns 400 instead.",
+                server: "Creating or updating a project returns 400 for malformed JSON or a field of the wrong type.",
                 instead: "Treat both 400 and 422 as an invalid request.",
                 evidence: .run)
         case .nullBreaksOff:
             QuirkFacts(
                 [57], "A body of `null` is read as an empty object.",
-                server: "Updating a job, or creating or updating a project, closes the connection without a response.",
+                server: "A body of `null` closes the connection without a response when it updates a job, or creates "
+                    + "or updates a project.",
                 instead: "Send a JSON object as the body.",
                 evidence: .unlike2024("it responds normally"))
         case .orderByModifiedByFails:
             QuirkFacts(
                 [29], "Lists can be ordered by modified_by.",
-                server: "The request fails with 500 (404 for credentials).",
+                server: "Ordering a list by modified_by fails with 500 (404 for credentials).",
                 instead: "Order by date_modified.")
         case .executorListErrorsAreServerErrors:
             QuirkFacts(
                 [59], "GET /executors returns 400 or 429 for an invalid query.",
-                server: "An invalid orderBy or orderByDirection returns 500.",
+                server: "GET /executors returns 500 for an invalid orderBy or orderByDirection.",
                 instead: "Order only by documented columns.")
         case .emptyListUnchecked:
             QuirkFacts(
@@ -287,66 +295,68 @@ extension Quirk {
         case .emptyExecutorListIsShort:
             QuirkFacts(
                 [61], "An empty executor list has total, offset, limit and executors.",
-                server: "Every page omits a total or offset of 0, and an empty list.",
+                server: "Every page of executors omits a total or offset of 0, and an empty list.",
                 instead: "Treat a missing list as empty, and a missing number as 0.", isReported: false)
         case .emptyPageIsNull:
             QuirkFacts(
                 [62, 63], "A list without rows is `[]`.",
-                server: "It is `[]` there too. With this quirk, an empty execution log is `null`.",
+                server: "The real server returns `[]` for an empty execution log. With this quirk, the mock returns "
+                    + "`null`.",
                 instead: "Treat null as an empty list.", isReported: false,
                 evidence: .refuted)
         case .fiftyExecutionsAPage:
             QuirkFacts(
                 [15], "GET /executions returns 10 rows by default.",
-                server: "The default is 50 rows.",
+                server: "GET /executions returns 50 rows by default.",
                 instead: "Send a limit with GET /executions.")
         case .orderDirectionIgnored:
             QuirkFacts(
                 [64], "orderDirection of GET /executions is case-insensitive and works without orderBy.",
-                server: "orderDirection applies only together with orderBy, and only as upper-case `ASC`.",
+                server: "In GET /executions, orderDirection applies only together with orderBy, and only as "
+                    + "upper-case `ASC`.",
                 instead: "Send orderBy with orderDirection, and write `ASC` in upper case.")
         case .hourlyAnalytics:
             QuirkFacts(
                 [20], "Execution analytics have one point per minute.",
-                server: "There are 13 points, one per hour.",
+                server: "Execution analytics have 13 points, one per hour.",
                 instead: "Sum the points by hour.")
         case .monthsOfThirtyDays:
             QuirkFacts(
                 [67], "retentionMonths counts calendar months.",
-                server: "Each month counts as 30 days.",
+                server: "Each month of retentionMonths counts as 30 days.",
                 instead: "Allow the retention cut-off to differ by a few days.",
                 evidence: .source)
         case .cleanupRetiresJobs:
             QuirkFacts(
                 [68], "Cleaning up old logs only deletes logs.",
-                server: "All jobs of the account are also deactivated if the executions left plus the rows of the "
-                    + "log exceed the monthly quota. One planned run in a new account is enough.",
+                server: "Cleaning up the log also deactivates all jobs of the account if the executions left plus the "
+                    + "rows of the log exceed the monthly quota. One planned run in a new account is enough.",
                 instead: "Do not clean up the log of an account that has active jobs.")
         case .negativeLimitBreaksOff:
             QuirkFacts(
                 [65], "GET /executions rejects a negative limit.",
-                server: "The connection is closed without a response.",
+                server: "GET /executions with a negative limit closes the connection without a response.",
                 instead: "Send a limit of 0 or more.")
         case .promptLimitsAreServerErrors:
             QuirkFacts(
                 [38], "A prompt that exceeds the size limits returns 400.",
-                server: "Such a prompt returns 500.",
+                server: "A prompt that exceeds the size limits returns 500.",
                 instead: "Limit a prompt to 160 bytes, each list to 5 items and each item to 36 bytes.")
         case .promptLimitsInBytes:
             QuirkFacts(
                 [95], "Prompt size limits count characters.",
-                server: "The limits count bytes, without surrounding whitespace.",
+                server: "A prompt's size limits count bytes, without surrounding whitespace.",
                 instead: "Limit a prompt to 160 bytes, each list to 5 items and each item to 36 bytes.")
         case .promptSizesLast:
             QuirkFacts(
                 [96], "A prompt's size is validated first.",
-                server: "Quota and credits are checked before the size.",
+                server: "Quota and credits are checked before a prompt's size.",
                 instead: "Validate a prompt's size before sending it.",
                 evidence: .source)
         case .blankPromptsPass:
             QuirkFacts(
                 [97], "A prompt of only whitespace returns 400.",
-                server: "/ai/prompt returns 500, and the classifier accepts the prompt.",
+                server: "/ai/prompt returns 500 for a blank prompt, and the classifier accepts one.",
                 instead: "Do not send blank prompts.")
         case .promptsCostNoToken:
             QuirkFacts(
@@ -362,44 +372,46 @@ extension Quirk {
         case .failedSchedulesCount:
             QuirkFacts(
                 [98], "A failed POST /ai/schedule has no side effects.",
-                server: "After a 404 or 409 the prompt still counts against the quota, and a new project may remain.",
+                server: "After a 404 or 409 of POST /ai/schedule the prompt still counts against the quota, and a new "
+                    + "project may remain.",
                 instead: "Refer to a project and an executor that exist.")
         case .snakeCaseSettingsOnly:
             QuirkFacts(
                 [37], "The Python client sends AI settings in camelCase.",
-                server: "Fields in camelCase are silently ignored.",
+                server: "AI settings in camelCase are silently ignored.",
                 instead: "Send AI settings in snake_case: `openai_api_key`, `active_models`.")
         case .settingsWithoutModel:
             QuirkFacts(
                 [100], "AI settings have top-level provider and model fields.",
-                server: "Provider and model are only in active_models.",
+                server: "AI settings have their provider and model only in active_models.",
                 instead: "Read the first item of active_models.", isReported: false)
         case .clusterFaultsAreServerErrors:
             QuirkFacts(
                 [101, 102], "An unknown node, or a rebuild on a node other than the seed node, is a client error.",
-                server: "The request returns 500.",
+                server: "An unknown node, or a rebuild on a node other than the seed node, returns 500.",
                 instead: "Look up the node with /cluster/list-nodes first.")
         case .unknownNodesRemoved:
             QuirkFacts(
                 [101], "Removing an unknown node is an error.",
-                server: "The request returns 200.",
+                server: "Removing an unknown node returns 200.",
                 instead: "Confirm the removal with /cluster/list-nodes.")
         case .followersAnswerTwice:
             QuirkFacts(
                 [33], "A follower redirects writes to the leader.",
-                server: "The body of the 302 also contains the follower's own response, as a second JSON document.",
+                server: "The body of a follower's 302 also contains the follower's own response, as a second JSON "
+                    + "document.",
                 instead: "Follow Location with the same method, and ignore the body of a redirect.", isReported: false,
                 evidence: .sourceUnlike2024("it sends an operator 301 with an empty body"))
         case .errorObjects:
             QuirkFacts(
                 [1, 51], "`data` in an error response is a string.",
-                server: "For accounts, projects and AI settings, `data` can be an object.",
+                server: "For accounts, projects and AI settings, the `data` of an error can be an object.",
                 instead: "Check the status first, and accept a string or an object as the error.", isReported: false,
                 evidence: .run)
         case .doubleBody:
             QuirkFacts(
                 [54], "An empty request body gets one error response.",
-                server: "Seven endpoints return two concatenated JSON documents.",
+                server: "Seven endpoints respond to an empty body with two concatenated JSON documents.",
                 instead: "Always send a body where one is required.", isReported: false,
                 evidence: .run)
         case .zeroDates:
@@ -412,25 +424,25 @@ extension Quirk {
         case .noAllowHeader:
             QuirkFacts(
                 [58], "A 405 response lists the supported methods in Allow.",
-                server: "The response has no Allow header.",
+                server: "A 405 response has no Allow header.",
                 instead: "Do not rely on the Allow header.", isReported: false,
                 evidence: .run)
         case .patchNeedsTrigger:
             QuirkFacts(
                 [], "In Flask-APScheduler, PATCH changes the parameters of a job's trigger.",
-                server: "Trigger parameters are rejected with 500 unless the body also has `trigger`.",
+                server: "PATCH rejects a trigger's parameters with 500 unless the body also has `trigger`.",
                 instead: "Send `trigger` with its parameters.",
                 evidence: .flask)
         case .schedulerNeverRecovers:
             QuirkFacts(
                 [], "Flask-APScheduler can be started again after a shutdown.",
-                server: "The scheduler starts, but due jobs no longer call their functions.",
+                server: "After a shutdown the scheduler starts again, but due jobs no longer call their functions.",
                 instead: "Pause and resume the scheduler instead of shutting it down.",
                 evidence: .flask)
         case .cronLibrarySyntax:
             QuirkFacts(
                 [], "Whitespace around a spec is ignored, and a malformed field is rejected.",
-                server: "Extra whitespace in a descriptor is rejected with 400. Spellings such as `9,`, `+1`, "
+                server: "Extra whitespace in a spec's descriptor is rejected with 400. Spellings such as `9,`, `+1`, "
                     + "`*-5` and `@every -5s` are accepted.",
                 instead: "Use standard cron syntax, with single spaces and no whitespace around the spec.",
                 evidence: .cronLibrary)
@@ -443,8 +455,9 @@ extension Quirk {
         case .strictTimeWindows:
             QuirkFacts(
                 [], "In a request for send times, working hours may cross midnight, end at `24:00` and name `Monday`.",
-                server: "Working hours across midnight are empty, and `24:00` takes the default time. Only days of "
-                    + "three letters count, and only in working hours.",
+                server: "In a request for send times, working hours across midnight are empty, `24:00` takes the "
+                    + "default time, and `5:00 PM` means 05:00. Only days of three letters count, and only in working "
+                    + "hours.",
                 instead: "Write days as `MON` and times as `HH:MM`. End working hours by `23:59` of the same day, "
                     + "and give other windows no days.")
         case .cronSearchFiveYears:
@@ -456,9 +469,10 @@ extension Quirk {
         case .endlessCronSearch:
             QuirkFacts(
                 [], "A spec that never matches, such as 30 February, is harmless.",
-                server: "The job is accepted, and the search for its next run keeps a CPU core busy.",
-                instead: "Do not send a spec that has no next run. To disable a job, delete it.",
-                evidence: .runIn2024)
+                server: "A spec without a next run is accepted. After the job's first run, the jobs of every account "
+                    + "stop, and deleting the job does not help.",
+                instead: "Never send a spec that has no next run. To disable a job, delete it.",
+                evidence: .unlike2024("it keeps a CPU core busy, and other jobs still run"))
         case .unusualClockChanges:
             QuirkFacts(
                 [], "A job follows its spec in every time zone.",
@@ -467,38 +481,43 @@ extension Quirk {
                 evidence: .cronLibrary)
         case .strictJobDecoding:
             QuirkFacts(
-                [], "An empty date is unset, and a job's read-only fields are ignored.",
-                server: "An empty date, a lower-case `t` or `z` in a date, or a read-only field of the wrong type "
-                    + "is rejected with 422.",
+                [], "An empty date is unset, and read-only fields are ignored.",
+                server: "An empty date, a lower-case `t` or `z` in a date, or an unused field of the wrong type is "
+                    + "rejected with 422 in a job or credential, and with 400 in a project. A local executor's "
+                    + "registration accepts any tags.",
                 instead: "Omit unset dates and read-only fields, and write dates as `2026-01-01T09:00:00+01:00`.",
                 evidence: .run)
         case .localJobsLogFirstRun:
             QuirkFacts(
                 [], "A local executor's runs are logged when it reports them.",
-                server: "A new job of a local executor also gets one execution in state 0 (scheduled).",
+                server: "A new job of a local executor gets one execution in state 0 (scheduled), besides those that "
+                    + "are reported.",
                 instead: "Filter executions by state when counting a local executor's runs.")
         case .reportedJobsStayActive:
             QuirkFacts(
                 [], "A local executor's one-time job becomes inactive when its result is reported.",
-                server: "The job stays active, and every pull lists it again. So does a recurring job after its "
-                    + "endDate.",
-                instead: "Let the worker remember the one-time jobs that it has run, or delete them.",
+                server: "A local executor's one-time job stays active after its report, and every pull lists it "
+                    + "again. So does a recurring job after its endDate.",
+                instead: "Delete a one-time job once it has run. Report it without executionVersion, or the server "
+                    + "cannot start again while the job exists.",
                 isReported: false)
         case .reportTimesNeedOffset:
             QuirkFacts(
                 [], "A time without an offset in a local executor's report is in UTC.",
-                server: "The report is accepted, but a time that is not RFC 3339 is stored as year 1.",
+                server: "A local executor's report is accepted, but a time that is not RFC 3339 is stored as year 1.",
                 instead: "Write the times of a report in RFC 3339, with an offset, as in `2026-01-01T09:00:00Z`.")
         case .restoreKeepsClock:
             QuirkFacts(
                 [], "A restore brings back the whole world, with its clock and its sinks.",
-                server: "Time goes on, and receivers keep the webhooks that they got after the backup.",
+                server: "After a restore, time goes on, and receivers keep the webhooks that they got after the "
+                    + "backup.",
                 instead: "Expect a job to run again after a restore. To take a test back in time, use a snapshot.",
                 isReported: false, evidence: .inferred("neither is in the database"))
         case .backupsBelongToSystem:
             QuirkFacts(
                 [106], "The task of a backup or restore belongs to the account that started it.",
-                server: "The task belongs to account 1. With any other account in the header, reading it returns 404.",
+                server: "The task of a backup or restore belongs to account 1. With any other account in the header, "
+                    + "reading it returns 404.",
                 instead: "Start the task and read it with the operator's login and `X-Account-ID: 1`.",
                 isReported: false,
                 evidence: .source)
@@ -511,23 +530,24 @@ extension Quirk {
         case .tiesByAscendingId:
             QuirkFacts(
                 [108], "A descending list begins with the newest row.",
-                server: "Equal values are listed by ascending ID. The jobs of one request have the same "
+                server: "A list has equal values in the order of ascending ID. The jobs of one request have the same "
                     + "dateCreated. An aggregated webhook is in ID order too.",
                 instead: "Send `orderBy=id` where the order matters.", isReported: false)
         case .projectsLoseAuthors:
             QuirkFacts(
                 [109], "A project has createdBy, modifiedBy and dateModified.",
-                server: "None of them is stored. The response to a write only repeats those that were sent.",
+                server: "A project's createdBy, modifiedBy and dateModified are not stored. The response to a write "
+                    + "only repeats those that were sent.",
                 instead: "Recognise a project by its ID or name.", isReported: false)
         case .updateSkipsZeroValues:
             QuirkFacts(
                 [110], "PUT /jobs/{id} stores every field that is sent.",
-                server: "A retryMax of 0 is ignored, and so is timezoneOffset without timezone.",
+                server: "A job's PUT ignores a retryMax of 0, and timezoneOffset without timezone.",
                 instead: "To turn retries off, create a new job. Send timezoneOffset together with timezone.")
         case .updateStoresReadOnlyFields:
             QuirkFacts(
                 [111], "PUT /jobs/{id} ignores createdBy and dateModified.",
-                server: "Both are stored as they were sent.",
+                server: "A job's PUT stores createdBy and dateModified as they were sent.",
                 instead: "Leave createdBy and dateModified out of a PUT.", isReported: false)
         case .zeroIsAValue:
             QuirkFacts(
@@ -538,50 +558,50 @@ extension Quirk {
         case .updateChecksAdminScope:
             QuirkFacts(
                 [113], "PUT /credentials/{id} ignores scopes.",
-                server: "The scope admin is rejected with 403 unless the caller has it.",
+                server: "A credential's PUT with the scope admin is rejected with 403 unless the caller has it.",
                 instead: "Leave scopes out of a PUT.")
         case .testJobsAreBare:
             QuirkFacts(
                 [114], "The job of a test invocation has the fields of a stored job.",
-                server: "It has no id, projectId or startDate unless they were sent. `age` counts back from now, "
-                    + "not from executionTime.",
+                server: "The job of a test invocation has no id, projectId or startDate unless they were sent, and "
+                    + "its executorId is that of the path. `age` counts back from now, not from executionTime.",
                 instead: "Send every field of the job that your handler reads.", isReported: false)
         case .deletingTwiceSucceeds:
             QuirkFacts(
                 [115], "A deleted credential or executor returns 404.",
-                server: "Deleting it again, or archiving a deleted credential, returns 204.",
+                server: "Deleting a credential or executor again, or archiving a deleted credential, returns 204.",
                 instead: "Do not use DELETE to find out whether a row exists.")
         case .tasksEchoJobs:
             QuirkFacts(
                 [116], "A task's input is the request, and its output has the stored jobs.",
-                server: "Both have the validated jobs, with any read-only fields that were sent. An unsent "
-                    + "startDate is in year 1.",
+                server: "A task's input and output have the validated jobs, with any read-only fields that were sent. "
+                    + "An unsent startDate is in year 1.",
                 instead: "Take only the IDs from a task's output, and read the jobs.", isReported: false)
         case .negativeRetriesAccepted:
             QuirkFacts(
                 [117], "A negative retryMax is rejected with 400.",
-                server: "It is stored.",
+                server: "A negative retryMax is stored.",
                 instead: "Send a retryMax of 0 or more.")
         case .modelNamesKeepSpaces:
             QuirkFacts(
                 [118], "The names in active_models are trimmed.",
-                server: "They are stored with their spaces.",
+                server: "The names in active_models are stored with their spaces.",
                 instead: "Trim a model's name before sending it.", isReported: false)
         case .negativeOffsetsUnchecked:
             QuirkFacts(
                 [119], "A negative offset is rejected with 400.",
-                server: "The request fails with 500. GET /executions returns the first page.",
+                server: "A negative offset fails with 500, but GET /executions returns the first page.",
                 instead: "Send an offset of 0 or more.")
         case .unknownAccountsUnchecked:
             QuirkFacts(
                 [120], "An unknown account is rejected with 400 or 404.",
-                server: "For the operator its lists are empty, removing its features succeeds, and other writes and "
-                    + "its AI usage fail with 500.",
+                server: "For the operator, an unknown account has empty lists, removing its features succeeds, and "
+                    + "other writes and its AI usage fail with 500.",
                 instead: "Check that the account exists with GET /accounts/{id}.")
         case .unknownFeaturesRemoved:
             QuirkFacts(
                 [121], "Removing an unknown feature returns 404.",
-                server: "The request returns 204.",
+                server: "Removing an unknown feature returns 204.",
                 instead: "Take the IDs of features from GET /features.")
         case .trailingTextIgnored:
             QuirkFacts(
@@ -592,65 +612,101 @@ extension Quirk {
         case .anyPathIsRestored:
             QuirkFacts(
                 [123], "Only a file in the backup folder can be restored.",
-                server: "Any path is accepted. If the file is not a database, the server drops all tables and "
+                server: "A restore accepts any path. If the file is not a database, the server drops all tables and "
                     + "crashes. In the mock the task only fails.",
                 instead: "Restore only a file that a backup has written.")
         case .outcomesHaveNoIdentity:
             QuirkFacts(
                 [124], "A success or failure in the log has the uniqueId and the time of its run.",
-                server: "Its uniqueId is empty, its lastExecutionDatetime is in year 1, and its "
-                    + "nextExecutionDatetime is the job's startDate. Rows that a local executor reports keep "
+                server: "A success or failure in the log has an empty uniqueId, a lastExecutionDatetime in year 1, "
+                    + "and the job's startDate as its nextExecutionDatetime. Rows that a local executor reports keep "
                     + "their values.",
                 instead: "Filter by `state=success` or `state=failed`, and read dateCreated, which is the end of the "
                     + "attempt.", isReported: false)
         case .finishedJobsCrashServer:
             QuirkFacts(
                 [125], "A finished one-time job can be activated again.",
-                server: "The server then crashes at every start. Adding feature 3 activates all jobs of the "
-                    + "account, and crashes it at once.",
-                instead: "Create a new job instead. Delete finished one-time jobs before adding feature 3.")
+                server: "The server crashes at every start once a finished one-time job is active again. Adding "
+                    + "feature 3 activates all jobs of the account, and crashes it at once.",
+                instead: "Create a new job instead of activating a finished one. Add feature 3 only to an account "
+                    + "without jobs; otherwise add executions with PUT /accounts/{id}/execution-count.")
         case .runsAfterEndDate:
             QuirkFacts(
                 [126], "A job does not run after its endDate.",
-                server: "endDate is checked only after an attempt, so the job runs once more unless it ends exactly "
-                    + "on a run. No attempt follows one that ends after endDate.",
+                server: "endDate is checked only after an attempt, so a job runs once more unless it ends exactly on "
+                    + "a run. No attempt follows one that ends after endDate.",
                 instead: "Set endDate to the exact time of the last run, in whole seconds. "
                     + "To end a job sooner, delete it.")
         case .attemptsKeepTheirRequest:
             QuirkFacts(
                 [127], "Pausing, deleting or changing a job affects its next retry.",
-                server: "An attempt makes all its calls with the body and URL of the first.",
+                server: "An attempt makes all its calls with the body and URL of the first, even if the job is "
+                    + "paused, deleted or changed meanwhile.",
                 instead: "Let the handler check that the work is still wanted, and return 2xx if it is not.")
         case .finishedJobsAreRewritten:
             QuirkFacts(
                 [128], "A job can be changed or deleted during its last run.",
-                server: "After that run the job is stored as it was before, but inactive. A change is lost, and a "
-                    + "deleted job returns.",
-                instead: "Let the handler create a new job instead, and delete a finished job only once it is "
-                    + "inactive.")
+                server: "After its last run, a job is stored as it was before that run, but inactive. A change during "
+                    + "the run is lost, and a deleted job returns.",
+                instead: "Wait until the job is inactive, and only then delete it or create the next one. A handler "
+                    + "that creates a job during its call can crash a restarted server.")
         case .quotaCheckedAfterAttempt:
             QuirkFacts(
                 [129], "Jobs stop when the execution quota reaches 0.",
-                server: "Jobs stop only after an attempt that finds the quota at 0. A top-up before then saves "
-                    + "them, and a new job still runs once.",
+                server: "Jobs stop only after an attempt that finds the execution quota at 0. A top-up before then "
+                    + "saves them, and a new job still runs once.",
                 instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.")
         case .featureThreeRequeuesJobs:
             QuirkFacts(
                 [130], "Adding feature 3 only adds executions and activates jobs.",
-                server: "All jobs are planned again and marked as modified by `system`. A job that the quota had "
-                    + "stopped sends the lastExecutionDateTime of its first run again, so a handler may discard "
-                    + "the run as a repeat.",
-                instead: "Replace jobs that the quota has stopped with new ones.")
+                server: "Adding feature 3 plans all jobs again and marks them as modified by `system`. A job that the "
+                    + "quota had stopped sends the lastExecutionDateTime of its first run again, so a handler may "
+                    + "discard the run as a repeat.",
+                instead: "Add executions with PUT /accounts/{id}/execution-count instead, and replace the jobs that "
+                    + "the quota has stopped with new ones.")
         case .testInvokeRetries:
             QuirkFacts(
                 [131], "A test invocation calls the executor once.",
-                server: "A failed call is repeated up to retryMax times, 5 s apart, before the response is sent.",
+                server: "A test invocation repeats a failed call up to retryMax times, 5 s apart, before it responds.",
                 instead: "Leave retryMax out of a test invocation.")
         case .finishingSetsDateModified:
             QuirkFacts(
                 [132], "dateModified is the time of a job's last update.",
                 server: "A job that was never updated gets a dateModified when its last run ends.",
                 instead: "Read modifiedBy to find out whether somebody has changed a job.", isReported: false)
+        case .reportsCrashServer:
+            QuirkFacts(
+                [135], "A local executor may report a run with any of the documented fields.",
+                server: "The server crashes at every later start if an active job's success or failure has an "
+                    + "executionVersion, and is either a failure with retries left and no nextExecutionTime, or any "
+                    + "other outcome of a one-time job with a nextExecutionTime. The official worker reports one-time "
+                    + "jobs like that.",
+                instead: "Leave executionVersion out of the report. If you cannot, delete the job as soon as it is "
+                    + "reported.")
+        case .runningJobsAreRequeued:
+            QuirkFacts(
+                [136], "Creating a job or adding feature 3 does not affect a run that is under way.",
+                server: "Adding feature 3 queues the account's jobs again, and after a restart each POST /jobs can "
+                    + "queue an earlier batch again. A job that is being called or retried is then called twice. If "
+                    + "that is its last run, the server crashes.",
+                instead: "Add feature 3 only to an account without jobs; otherwise add executions with PUT "
+                    + "/accounts/{id}/execution-count.")
+        case .newExecutorsAreTrimmed:
+            QuirkFacts(
+                [137], "An executor's name and webhookUrl are stored as they were sent.",
+                server: "A new executor's name and webhookUrl are trimmed, and a blank name is rejected with 400.",
+                instead: "Trim an executor's name and URL before sending them.")
+        case .platformIsBedrock:
+            QuirkFacts(
+                [138], "A prompt to the platform's own model has the provider `platform`.",
+                server: "A prompt to the platform's own model has the provider `bedrock`, in its response and in the "
+                    + "prompt log.",
+                instead: "Do not use the provider to find out whose model was used.", isReported: false)
+        case .promptSearchIgnoresCase:
+            QuirkFacts(
+                [139], "The search of the prompt log finds the exact text.",
+                server: "The search of the prompt log ignores the case of ASCII letters.",
+                instead: "Filter the results yourself if the case matters.", isReported: false)
         }
     }
 }

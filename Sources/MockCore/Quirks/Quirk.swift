@@ -139,10 +139,19 @@ public enum Quirk: Int, CaseIterable, Sendable {
     case featureThreeRequeuesJobs
     case testInvokeRetries
     case finishingSetsDateModified
+    case reportsCrashServer
+    case runningJobsAreRequeued
+    // Executors and prompts, continued
+    case newExecutorsAreTrimmed
+    case platformIsBedrock
+    case promptSearchIgnoresCase
 
     /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
     package var isWarningOnly: Bool {
-        [.endlessCronSearch, .unusualClockChanges, .finishedJobsCrashServer].contains(self)
+        [
+            .endlessCronSearch, .unusualClockChanges, .finishedJobsCrashServer, .reportsCrashServer,
+            .runningJobsAreRequeued,
+        ].contains(self)
     }
 
     /// Whether the running server did not have the quirk. No profile has it, but it can be switched on by name.

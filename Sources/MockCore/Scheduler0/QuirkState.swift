@@ -11,4 +11,8 @@ struct QuirkState {
     var taskEvents: [Int64: TaskState] = [:]
     /// For each executor, its updates since it was last read: see `Quirk.executorUpdateAnswersFirst`.
     var unreadUpdates: [Int64: Int] = [:]
+    /// The one-time jobs that a report has made inactive, which it does not on the real server.
+    var reportedJobs: Set<Int64> = []
+    /// For each warning that can be withdrawn, the jobs to which it still applies.
+    var warnedJobs: [Quirk: Set<Int64>] = [:]
 }

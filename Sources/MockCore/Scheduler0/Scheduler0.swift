@@ -39,6 +39,9 @@ final class Scheduler0 {
         engine.onTimer(TaskQueue.timer) { [unowned self] task, db in
             try TaskQueue(api: self, db: db).advance(task: task)
         }
+        engine.onTimer(JobEnds.timer) { [unowned self] job, db in
+            try self.engine.transaction(db) { try JobEnds(api: self, db: db).ring(job: job) }
+        }
         for timer in Housekeeping.allCases {
             engine.onTimer(timer.rawValue) { [unowned self] subject, db in
                 try self.engine.transaction(db) { try timer.ring(subject, api: self, db: db) }

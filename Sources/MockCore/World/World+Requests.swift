@@ -26,13 +26,24 @@ extension World {
     /// Calls `serve`, and adds to its response the differences from the real server that the request triggered.
     private func notingDifferences(of request: APIRequest, _ serve: () -> HandlerResult) -> HandlerResult {
         shared.differences.beginRequest()
-        let result = serve()
-        guard case .response(let response) = result else {
-            // The request will be handled again, or a webhook has to be sent first.
+        switch serve() {
+        case .response(let response): return .response(shared.differences.mark(response, to: request.call))
+        case .webhook(var webhook):
+            // The status is 200 whatever becomes of the webhook, and other requests are handled in the meantime.
+            let marks = shared.differences.mark(HTTPResponse(status: 200, body: .empty), to: request.call)
+            webhook.finish = { [finish = webhook.finish] engine, result in
+                var response = try finish(engine, result)
+                response.headers += marks.headers
+                response.differences = marks.differences
+                response.notes.at = engine.clock.latest
+                return response
+            }
+            return .webhook(webhook)
+        case let later:
+            // The request will be handled again.
             shared.differences.forgetRequest()
-            return result
+            return later
         }
-        return .response(shared.differences.mark(response, to: request.call))
     }
 
     private func withFaults(_ request: APIRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {

@@ -60,9 +60,9 @@ struct Correction {
         Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .text("unable to open"), backupCause),
         Correction(revision: 5, "GET /__admin/jobs", .body("/jobs/*/last"), lastCall),
         Correction(revision: 5, "PUT /__admin/jobs/*", .body("/last"), lastCall),
-        Correction(revision: 6, "POST /api/v1/ai/suggestions/time", .body("/data"), sendTimes),
-        Correction(revision: 6, "POST /api/v1/ai/send-time-suggestions", .body("/data"), sendTimes),
-        Correction(revision: 6, "POST /api/v1/send-time-suggestions", .body("/data"), sendTimes),
+        Correction(revision: 7, "POST /api/v1/ai/suggestions/time", .body("/data"), sendTimes),
+        Correction(revision: 7, "POST /api/v1/ai/send-time-suggestions", .body("/data"), sendTimes),
+        Correction(revision: 7, "POST /api/v1/send-time-suggestions", .body("/data"), sendTimes),
     ]
 
     /// The first `Recording.revision` with the corrected result.

@@ -49,7 +49,8 @@ extension FailureReport {
             return requests.contains { $0.row.responseBody.firstRange(of: unset) != nil }
         }
         let triggered = facts.triggeredQuirks + shown.filter { !facts.triggeredQuirks.contains($0) }
-        let items = triggered.map { ["  \($0.name): \($0.facts.server)"] + details([$0.facts.instead]) }
+        let items = triggered.sorted { $0.consequence < $1.consequence }
+            .map { ["  \($0.name): \($0.facts.server)"] + details([$0.facts.instead]) }
         return section("quirks of the real server that the test met:", items, limit: items.count)
     }
 

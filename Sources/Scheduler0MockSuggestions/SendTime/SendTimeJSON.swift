@@ -44,7 +44,7 @@ struct SendTimeWriter {
     func json(_ found: SendTimeSearch.Found, requestID: String) -> JSON {
         let evaluator = SendTimeEvaluator(search)
         let immediate =
-            isUrgent ? [suggestion(evaluator.evaluate(search.referenceTime), rank: 1, isImmediate: true)] : []
+            isUrgent ? [suggestion(evaluator.evaluate(search.soonest), rank: 1, isImmediate: true)] : []
         let suggestions = found.suggestions.enumerated().map {
             suggestion($0.element, rank: $0.offset + immediate.count + 1)
         }
@@ -194,16 +194,21 @@ struct SendTimeWriter {
         ],
     ]
 
-    /// Sending now is recommended if it breaks no constraint, and the message is urgent or the score at least 0.7.
+    /// Sending now is recommended if it breaks no constraint and scores at least 0.7, and always for an urgent message.
     private func sendNow(_ evaluation: SendTimeEvaluation) -> JSON {
         let isAllowed = evaluation.rejections.isEmpty
         let hundredths = isAllowed ? evaluation.score.hundredths : 0
-        let isRecommended = isAllowed && (isUrgent || hundredths >= 70)
-        let quality = isRecommended ? "is suitable for all gating recipients" : "is acceptable but not ideal"
-        let verdict = isAllowed ? quality : "violates a hard constraint for at least one recipient"
+        let isRecommended = isUrgent || hundredths >= 70
+        let reason =
+            switch (isAllowed, isRecommended) {
+            case (true, true): "The current time is suitable for all gating recipients."
+            case (true, false): "The current time is acceptable but not ideal."
+            case (false, true): "Urgent message: immediate delivery is recommended despite suboptimal timing."
+            case (false, false): "The current time violates a hard constraint for at least one recipient."
+            }
         return [
             "recommended": .bool(isRecommended), "score": decimal(Double(hundredths) / 100),
-            "reason": .string("The current time \(verdict)."), "recipient_local_times": recipientTimes(evaluation),
+            "reason": .string(reason), "recipient_local_times": recipientTimes(evaluation),
         ]
     }
 

@@ -116,15 +116,16 @@ struct SendTimeSearch {
 
     /// Picks the suggestions from `candidates`, which are sorted best first. With `diversify_suggestions`, one that is
     /// too close to a better one is used only if there are not enough others, and comes after them. An urgent message
-    /// needs one fewer, because its first suggestion is to send now.
+    /// needs one fewer, because its first suggestion is to send now. That one counts for the spacing too.
     private func choose(_ candidates: [Candidate]) -> [Candidate] {
-        let count = Int(request.options.suggestionCount) - (request.message.priority == .urgent ? 1 : 0)
+        let immediate = request.message.priority == .urgent ? [soonest] : []
+        let count = Int(request.options.suggestionCount) - immediate.count
         guard request.options.diversifies else { return Array(candidates.prefix(count)) }
         var chosen: [Candidate] = []
         var passedOver: [Candidate] = []
         for candidate in candidates {
             guard chosen.count < count else { break }
-            if chosen.contains(where: { isNear($0.instant, candidate.instant) }) {
+            if (immediate + chosen.map(\.instant)).contains(where: { isNear($0, candidate.instant) }) {
                 if passedOver.count < count { passedOver.append(candidate) }
             } else {
                 chosen.append(candidate)

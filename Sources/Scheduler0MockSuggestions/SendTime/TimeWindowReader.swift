@@ -1,7 +1,7 @@
 /// Reads the windows of a request, each `{start, end, days}`. Only a wrong JSON type is an error.
 ///
 /// The strict reading is the real server's. The lenient one also understands working hours across midnight, `24:00`,
-/// `09:00:00`, full names of days, and days in any window. Observed: server-behaviour 10.5, Windows.
+/// full names of days, and days in any window. Observed: server-behaviour 10.5, Windows.
 struct TimeWindowReader {
     /// Chooses the reading of the window at a JSON pointer. It is asked only if the two readings differ.
     let isStrict: (_ pointer: String) -> Bool
@@ -51,17 +51,24 @@ struct TimeWindowReader {
         init(_ fields: FieldReader, isStrict: Bool) throws(FieldMismatch) {
             func minutes(_ key: String, allowsEndOfDay: Bool) throws(FieldMismatch) -> Int? {
                 let text = try fields.string(key) ?? ""
-                let padded = text.count == "H:MM".count ? "0\(text)" : text
-                if isStrict, padded.count != "HH:MM".count { return nil }
-                guard let time = TimeOfDay(padded), time.hour < 24 || allowsEndOfDay else { return nil }
-                return time.minutes
+                if isStrict { return Self.leadingMinutes(of: text) }
+                guard let time = TimeOfDay(text.count == "H:MM".count ? "0\(text)" : text) else { return nil }
+                return time.hour < 24 || allowsEndOfDay ? time.minutes : nil
             }
             self.isStrict = isStrict
             start = try minutes("start", allowsEndOfDay: false)
-            end = try minutes("end", allowsEndOfDay: !isStrict)
+            end = try minutes("end", allowsEndOfDay: true)
             let names = try fields.strings("days")
             let days = names.filter { !isStrict || $0.count == 3 }.compactMap(LocalMoment.weekday(named:))
             weekdays = names.isEmpty ? nil : days.reduce(0) { $0 | 1 << UInt8($1) }
+        }
+
+        /// The real server ignores what follows the minutes, so `5:00 PM` is 05:00. Observed: observed 9 (F3).
+        private static func leadingMinutes(of text: String) -> Int? {
+            guard let match = text.prefixMatch(of: /([0-9]+):([0-9]+)/), let hour = Int(match.1),
+                let minute = Int(match.2), hour < 24, minute < 60
+            else { return nil }
+            return hour * 60 + minute
         }
     }
 }

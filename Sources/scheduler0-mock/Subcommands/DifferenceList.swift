@@ -45,6 +45,8 @@ struct DifferenceList: ParsableCommand {
 
         \(dangers)
 
+        \(requeueing)
+
         ## Test for differences
 
         Some quirks [never warn](#quirks-that-never-warn), so run your tests under both profiles:
@@ -73,7 +75,15 @@ struct DifferenceList: ParsableCommand {
         ## Quirks that warn
 
         Warnings about clock changes and distant runs appear when a job is created or updated, and cover its next 12
-        years or the time until its endDate.
+        years or the time until its endDate. So does the warning about an endDate between two runs, which a seed's job
+        gets only when it ends.
+
+        The default profile returns dates in UTC. It therefore cannot tell a date that a client has copied from a
+        response from the same date written in UTC, and `zulu-dates-are-local` warns of neither. This concerns the
+        start, the end and the run times of the account's jobs. `--profile server` tells them apart.
+
+        On a frozen clock, a new job may start at the present instant under both profiles. `past-dates-refused` then
+        warns under both.
 
         \(table { $0.facts.isReported && !$0.isWarningOnly })
 
@@ -103,6 +113,9 @@ struct DifferenceList: ParsableCommand {
     private static var dangers: String {
         let titles: KeyValuePairs<Quirk, String> = [
             .finishedJobsCrashServer: "Activating a finished one-time job crashes the server",
+            .reportsCrashServer: "A worker's report can crash the server at every start",
+            .runningJobsAreRequeued: "Adding feature 3 during a call or retry can crash the server",
+            .endlessCronSearch: "A spec that never matches stops the jobs of every account",
             .cleanupRetiresJobs: "Cleaning up the execution log deactivates all jobs",
             .anyPathIsRestored: "Restoring a file that is not a database destroys all data",
             .idleJobsStayIdle: "A job that was paused across a run stays idle",
@@ -111,6 +124,33 @@ struct DifferenceList: ParsableCommand {
         ]
         return titles.map { "- **\($1)** (`\($0.name)`). \($0.facts.instead)" }.joined(separator: "\n")
     }
+
+    private static let requeueing = """
+        ### After a restart, creating jobs can crash the server
+
+        The mock neither imitates this nor warns of it, because it depends on the node's history. It was seen on one
+        node. Several nodes should be immune (inferred from the source).
+
+        The server numbers its async tasks and its queue rows separately, and creating task *n* queues the jobs of row
+        *n* again, in whichever account. That does no harm while the row does not exist yet. The *lead* is the highest
+        ID in `GET /cluster/dump/job-queues` minus the `id` of the newest task. Reading it needs admin rights.
+
+        | Event | Change of the lead |
+        |---|--:|
+        | A restart | +1 for each project with active jobs |
+        | A successful `POST /ai/schedule`; feature 3 in an account with jobs | +1 |
+        | `POST /jobs` with an active job, or a rejected one | 0 |
+        | `POST /jobs` with only inactive jobs; a backup | −1 |
+
+        Above 0, each `POST /jobs` queues an earlier batch again. A waiting job only gets a second planned row, and its
+        next webhook says `scheduled`. **A job that is being called or retried is called twice. If that is its last
+        run, as for every one-time job, the server crashes**, and starts again normally. Otherwise its next two runs
+        can share one `lastExecutionDateTime`. At a lead of 1, a handler that creates its next job during the call
+        causes this itself. Creating that job afterwards works.
+
+        To cure a node, wait until no job is being called. Then post one job with `"status": "inactive"` at a time, until
+        the lead is 0. Repeat that after each event that raises the lead.
+        """
 
     private static func table(of isIncluded: (Quirk) -> Bool) -> String {
         let rows = Quirk.allCases.filter(isIncluded).map { quirk in

@@ -39,7 +39,9 @@ enum Credentials {
         let archived = try fields.bool("archived") ?? false
         let scopeNames = try fields.strings("scopes") ?? []
         let lifetime = lifetime(try fields.int("expiresInSeconds"), request.api)
-        guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
+        let author = try fields.text("createdBy")
+        try StrictDecoding(api: request.api).check(credential: fields)
+        guard let createdBy = author else { throw Problem.fieldRequired("createdBy") }
         let scopes = try scopes(scopeNames, request)
         let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM credentials")
         let secret = request.api.identifiers.secret(number)
@@ -101,7 +103,9 @@ enum Credentials {
         let id = try request.changedID(fields)
         let archived = try fields.bool("archived") ?? false
         let apiKey = try fields.text("apiKey")
-        guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
+        let author = try fields.text("modifiedBy")
+        try StrictDecoding(api: request.api).check(credential: fields)
+        guard let modifiedBy = author else { throw Problem.fieldRequired("modifiedBy") }
         if fields.value("scopes")?.arrayValue?.contains("admin") == true, !request.caller.may(.admin) {
             try request.api.refuse(.updateChecksAdminScope, .adminGrantRefused, at: "/scopes")
         }

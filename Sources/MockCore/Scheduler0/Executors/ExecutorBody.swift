@@ -1,3 +1,4 @@
+import HTTPSyntax
 import Scheduler0API
 import WireJSON
 
@@ -36,6 +37,18 @@ struct ExecutorBody {
         command = try text("command")
         workingDirectory = try text("workingDir")
         aggregatesPayload = try fields.bool("payloadAggregation") ?? false
+    }
+
+    /// Trims the name and the URL of a new executor as the real server does. Observed: observed 9 (F5).
+    mutating func trim(_ api: Scheduler0) throws {
+        if !name.isEmpty, name.trimmed.isEmpty {
+            try api.refuse(.newExecutorsAreTrimmed, .executorFieldRequired("executor name is required"), at: "/name")
+        }
+        if name != name.trimmed, api.markTriggered(.newExecutorsAreTrimmed) { name = name.trimmed }
+        let message = "the real server removes the white space around webhookUrl"
+        if webhookURL != webhookURL.trimmed, api.isOnElseReport(.newExecutorsAreTrimmed, at: "/webhookUrl", message) {
+            webhookURL = webhookURL.trimmed
+        }
     }
 
     /// Checks the fields that the executor's type requires, and returns the type.

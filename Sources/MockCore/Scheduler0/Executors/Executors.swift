@@ -67,8 +67,9 @@ enum Executors {
 
     private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Executor", emptySecond: "body is nil")
-        let body = try ExecutorBody(fields)
+        var body = try ExecutorBody(fields)
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
+        try body.trim(request.api)
         let id = try insert(body, type: body.checkedType(request.api), createdBy: createdBy, request)
         guard let stored = try StoredExecutor.find(id, account: request.accountID, in: request.db) else {
             throw Problem.executorUnknown(id)
@@ -128,6 +129,9 @@ enum Executors {
                 if request.api.expects(.executorUpdateNeedsType), !request.has(.unknownExecutorIsZero) {
                     throw Problem.executorUnknown(id)
                 }
+            }
+            if request.api.differences.hasNoted(.deletedExecutorsWork), !request.has(.unknownExecutorIsZero) {
+                throw Problem.executorUnknown(id)
             }
             let realBehaviour = "the real server returns 200 with an executor of id 0, and changes nothing"
             if request.api.isOnElseReport(.unknownExecutorIsZero, when: .status(200), realBehaviour) {
@@ -201,6 +205,10 @@ enum Executors {
         let deletedBy = try request.signature("deletedBy")
         guard try StoredExecutor.find(id, account: request.accountID, in: request.db) != nil else {
             return try request.deleteAgain(id, from: "executors", else: .executorDeleteUnknown)
+        }
+        // Observed: observed 9 (F4).
+        if request.has(.unknownExecutorIsZero), request.api.hasWidenedQuirks {
+            try request.db.run("UPDATE executors SET date_modified = ? WHERE id = ?", [request.now, id])
         }
         try request.db.run(
             "UPDATE executors SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])

@@ -11,6 +11,9 @@ enum TestInvocation {
     private static func invoke(_ request: Request) throws -> any HandlerReturn {
         let id = try request.pathID()
         let fields = try body(request)
+        if let job = fields.value("job"), job.objectValue != nil, request.api.hasWidenedQuirks {
+            try StrictDecoding(api: request.api).check(job: Fields(job, structName: "Job"), at: "/job")
+        }
         let still = "the real server still calls the deleted executor"
         guard let executor = try StoredExecutor.find(id, request, evenDeleted: still) else {
             throw Problem.executorUnknown(id)
@@ -20,6 +23,7 @@ enum TestInvocation {
         let executionTime = try fields.date("executionTime", in: .utc, request.api.options) ?? request.now
         var job = try job(fields, request, executor: id)
         let isBare = request.api.markTriggered(.testJobsAreBare)
+        if isBare, request.api.hasWidenedQuirks { job.executorID = id }
         let past = age.map { (isBare ? request.now : executionTime) - $0 }
         job.dateCreated = past ?? request.now
         let quirks = request.api.quirks

@@ -56,7 +56,9 @@ struct JobChange {
         merged.executorID = body.executorID ?? stored.executorID
         merged.spec = body.spec ?? (stored.spec.isEmpty ? nil : stored.spec)
         merged.data = body.data ?? stored.data
-        merged.startDate = body.startDate ?? text(stored.writtenStart)
+        // The real server has stored the time of creation, in `Z`. Observed: observed 9 (F1).
+        let created = api.quirks.contains(.firstRunAtOnce) && api.hasWidenedQuirks ? stored.dateCreated.rfc3339() : nil
+        merged.startDate = body.startDate ?? text(stored.writtenStart) ?? created
         merged.endDate = body.endDate ?? text(stored.writtenEnd)
         merged.timezoneOffset = body.timezoneOffset ?? (body.timezone == nil ? stored.timezoneOffset : nil)
         merged.timezone = body.timezone ?? stored.timezone

@@ -8,6 +8,8 @@ struct JobDates {
     /// The JSON pointer of the job.
     let place: String
     let isNew: Bool
+    /// Nil if the dates do not come from a client of the API.
+    let returned: ReturnedDates?
 
     func read(_ given: String?, _ name: String, isSent: Bool) throws -> WrittenDate? {
         guard let text = given.map({ GoTime.normalized($0, api.options) }),
@@ -18,9 +20,27 @@ struct JobDates {
         // Normalising loses the offset, so the zone's is assumed.
         let date = given.flatMap(WrittenDate.init) ?? WrittenDate(instant, in: zone)
         guard text.hasSuffix("Z"), zone.offsetSeconds(at: instant) != 0 else { return date }
-        if isSent { return readZulu(date, at: pointer) }
+        if isSent { return try isCopy(instant) ? date.converted(to: zone) : readZulu(date, at: pointer) }
         let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
         return api.differences.advising(advice) { readZulu(date, at: pointer) }
+    }
+
+    /// The instant that the real server makes of a date which `read` has returned. It differs if the mock only warns.
+    func onRealServer(_ date: WrittenDate, sentAs text: String?) throws -> Instant {
+        guard text?.hasSuffix("Z") == true, onlyWarnsOfZulu, !api.quirks.contains(.pastDatesRefused),
+            zone.offsetSeconds(at: date.instant) != 0, try !isCopy(date.instant)
+        else { return date.instant }
+        return date.readAsLocal(in: zone).instant
+    }
+
+    private var onlyWarnsOfZulu: Bool { api.expects(.zuluDatesAreLocal) && !api.quirks.contains(.zuluDatesAreLocal) }
+
+    /// Whether a date may end in `Z` only because the client has copied it from one of the mock's responses.
+    private func isCopy(_ instant: Instant) throws -> Bool {
+        guard onlyWarnsOfZulu, api.expects(.datesKeepOffset), !api.quirks.contains(.datesKeepOffset) else {
+            return false
+        }
+        return try returned?.haveOffsetOnRealServer(instant) ?? false
     }
 
     /// The text to store beside a date's instant. Without one, the date has the offset of the job's time zone.

@@ -19,10 +19,16 @@ struct JobOwners {
         }
     }
 
-    func owns(executor: Int64) throws -> Bool {
-        try request.db.count(
-            "SELECT COUNT(*) FROM executors WHERE id = ? AND account_id = ? AND date_deleted IS NULL",
-            [executor, request.accountID]) == 1
+    /// Observed: observed 9 (F4).
+    func check(updatedExecutor id: Int64) throws {
+        let executor = try StoredExecutor.find(id, account: request.accountID, in: request.db, evenDeleted: true)
+        let accepts = "the real server accepts the deleted executor \(id)"
+        guard let executor,
+            executor.deletedBy == nil
+                || request.api.hasWidenedQuirks
+                    && request.api.isOnElseReport(
+                        .deletedOwnersAccepted, when: .status(200), at: "/executorId", accepts)
+        else { throw Problem.jobUpdateExecutorForeign }
     }
 
     /// Maps each ID to its account. A deleted row counts as missing, except under `deleted-owners-accepted`.

@@ -10,6 +10,7 @@ struct JobRules {
     let api: Scheduler0
     let features: Set<Feature>
     let account: Int64
+    private var returnedDates: ReturnedDates?
 
     init(api: Scheduler0, account: Int64, _ db: Database) throws {
         self.api = api
@@ -19,6 +20,7 @@ struct JobRules {
 
     init(_ request: Request) throws {
         try self.init(api: request.api, account: request.accountID, request.db)
+        returnedDates = ReturnedDates(request: request)
     }
 
     /// The fields that the request sent, and their JSON pointer. Some rules apply only to sent fields or only to new
@@ -54,11 +56,17 @@ struct JobRules {
             try api.refuse(.executorRequired, .jobExecutorRequired, at: "\(sent.place)/executorId")
         }
         try check(data: body.data ?? "")
-        let dates = JobDates(api: api, zone: zone, place: sent.place, isNew: sent.isNew)
+        let dates = JobDates(api: api, zone: zone, place: sent.place, isNew: sent.isNew, returned: returnedDates)
         let start = try dates.read(body.startDate, "startDate", isSent: sent.body.startDate != nil)
         let end = try dates.read(body.endDate, "endDate", isSent: sent.body.endDate != nil)
         if body.spec == nil, start == nil { throw Problem.jobNeedsSpecOrStart }
-        try check(start: start?.instant, end: end?.instant, sent)
+        if sent.isNew, let start {
+            try refusePast(dates.onRealServer(start, sentAs: body.startDate), .jobStartPast, "startDate", sent)
+        }
+        if sent.isNew, let end {
+            try refusePast(dates.onRealServer(end, sentAs: body.endDate), .jobEndPast, "endDate", sent)
+        }
+        if let start, let end, end.instant < start.instant { throw Problem.jobEndBeforeStart }
         return JobValues(
             projectID: body.projectID ?? 0, executorID: body.executorID, spec: body.spec ?? "", data: body.data ?? "",
             startDate: start?.instant, endDate: end?.instant,
@@ -147,21 +155,17 @@ struct JobRules {
         }
     }
 
-    private func check(start: Instant?, end: Instant?, _ sent: SentFields) throws {
-        let now = api.engine.clock.now
-        if sent.isNew, let start, start < now {
-            try refusePast(start, .jobStartPast, at: "\(sent.place)/startDate")
-        }
-        if sent.isNew, let end, end < now {
-            try refusePast(end, .jobEndPast, at: "\(sent.place)/endDate")
-        }
-        if let start, let end, end < start { throw Problem.jobEndBeforeStart }
-    }
-
-    /// A date that is past only because the world's clock is ahead was probably computed from the wall clock.
-    private func refusePast(_ date: Instant, _ problem: Problem, at pointer: String) throws {
+    private func refusePast(_ date: Instant, _ problem: Problem, _ name: String, _ sent: SentFields) throws {
         let clock = api.engine.clock
         let quirk = Quirk.pastDatesRefused
+        let pointer = "\(sent.place)/\(name)"
+        guard date < clock.now else {
+            // Only a client of the API has read the clock before its request.
+            guard date == clock.now, returnedDates != nil else { return }
+            let cause = "\(name) is the present instant, which has passed when a request arrives"
+            return api.warn(quirk, at: pointer, "\(cause), so the real server returns 400")
+        }
+        // A date that is past only because the world's clock is ahead was probably computed from the wall clock.
         guard date >= clock.wall else { return try api.refuse(quirk, problem, at: pointer) }
         let cause = "the two clocks differ: the date is past for the world but not for the wall clock"
         let advice =

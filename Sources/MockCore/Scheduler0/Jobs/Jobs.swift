@@ -91,7 +91,7 @@ enum Jobs {
             if json.isNull { return [] }
             throw Problem.wrongType(found: json.goKind, goType: "[]models.Job", field: "")
         }
-        return try elements.enumerated().map { try JobDecoding(api: request.api).body($1, at: "/\($0)") }
+        return try elements.enumerated().map { try StrictDecoding(api: request.api).body(ofJob: $1, at: "/\($0)") }
     }
 
     /// Adds a job, plans its first run and returns the stored job. `batch` is the first job of the same request.
@@ -121,7 +121,7 @@ enum Jobs {
     private static func update(_ request: Request) throws -> HTTPResponse {
         let json = try request.json(emptySecond: "unexpected end of JSON input")
         if json.isNull { try request.api.breakOff(.nullBreaksOff) }
-        let body = try JobDecoding(api: request.api).body(json)
+        let body = try StrictDecoding(api: request.api).body(ofJob: json)
         let id = try request.pathID()
         guard let modifiedBy = body.modifiedBy else { throw Problem.fieldRequired("modifiedBy") }
         if let other = try OtherJobs(request: request).find(id) { return .success(other) }
@@ -134,22 +134,27 @@ enum Jobs {
             return request.api.response(to: .jobUnknown)
         }
         let project = try updatedProject(body, stored, request)
-        if let executor = body.executorID, try !JobOwners(request).owns(executor: executor) {
-            throw Problem.jobUpdateExecutorForeign
-        }
+        if let executor = body.executorID { try JobOwners(request).check(updatedExecutor: executor) }
         let change = try JobChange(body, json: json, of: stored, api: request.api)
         var values = try JobRules(request).check(change.merged(), changes: change.body)
         values.projectID = project
         if values.spec != stored.spec { try request.api.refuse(.specImmutable, .jobSpecImmutable, at: "/spec") }
         try store(values, modifiedBy: modifiedBy, at: change.date ?? request.now, id: id, request)
-        try RunWarnings(api: request.api, db: request.db).report(changeOf: stored, to: find(id, request))
+        let updated = try find(id, request)
+        try CrashWarnings(api: request.api, db: request.db)
+            .report(changeOf: stored, to: updated, isPause: body.status == JobStatus.inactive.rawValue)
+        try RunWarnings(api: request.api, db: request.db).report(changeOf: stored, to: updated)
         let planner = Planner(api: request.api, db: request.db)
         if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
             _ = request.api.isOnElseReport(.localJobsLogFirstRun, Executions.localJobDifference)
             if try !planner.isLocal(executor: values.executorID) { try planner.leftLocalExecutor(job: id) }
         }
         try planner.planChanged(job: id)
-        return .success(try find(id, request).json(request.api.quirks))
+        let changed = try find(id, request)
+        if (changed.endDate, changed.timezone) != (stored.endDate, stored.timezone) {
+            try ScheduleWarnings(api: request.api).report(endOf: changed, request.db)
+        }
+        return .success(changed.json(request.api.quirks))
     }
 
     private static func isDeletedByFault(_ id: Int64, _ request: Request) throws -> Bool {
@@ -197,6 +202,7 @@ enum Jobs {
         let again = "the real server returns 204 for a job that is already deleted"
         let job = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
         if job.dateDeleted == nil { try RunWarnings(api: request.api, db: request.db).report(deletionOf: id) }
+        CrashWarnings(api: request.api, db: request.db).withdrawReports(of: id)
         try remove(id, by: deletedBy, request)
         return .noContent
     }

@@ -6,6 +6,8 @@ struct ListIndex: Hashable {
     let columns: [String]
     /// The SQL condition that limits the index to the rows that the list shows.
     let live: String?
+    /// The terms of an order that `columns` and the ID cannot give, in SQL.
+    private var order: String?
 
     private init(_ table: String, _ columns: [String], live: String? = "date_deleted IS NULL") {
         self.table = table
@@ -18,6 +20,9 @@ struct ListIndex: Hashable {
     static func executors(by column: String) -> ListIndex { ListIndex("executors", [column]) }
 
     static func jobs(by column: String) -> ListIndex { ListIndex("jobs", [column]) }
+
+    /// This index has the deleted jobs too.
+    static func allJobs(by column: String) -> ListIndex { ListIndex("jobs", [column], live: nil) }
 
     static func credentials(by column: String) -> ListIndex {
         ListIndex("credentials", [column], live: "date_deleted IS NULL AND archived = 0")
@@ -33,6 +38,13 @@ struct ListIndex: Hashable {
     static let executionsOfJob = ListIndex("executions", ["job_id", "date_created"], live: nil)
     static let executionsOfRun = ListIndex("executions", ["job_id", "unique_id", "last_execution"], live: nil)
     static let executionsOfState = ListIndex("executions", ["state", "date_created"], live: nil)
+
+    /// The same list in an order that a quirk has changed.
+    func ordered(by terms: String) -> ListIndex {
+        var index = self
+        index.order = terms
+        return index
+    }
 
     /// Fewer rows than this are sorted in microseconds without an index.
     private static let fewRows: Int64 = 200
@@ -51,8 +63,10 @@ struct ListIndex: Hashable {
 
     private var sql: String {
         let ordered = columns.filter { $0 != "account_id" && $0 != "id" } + ["id"]
-        let name = (ordered.count > 1 ? ordered.dropLast() : ordered[...]).joined(separator: "_")
-        let key = (["account_id"] + ordered).joined(separator: ", ")
+        var name = (ordered.count > 1 ? ordered.dropLast() : ordered[...]).joined(separator: "_")
+        if let order { name = order.split { !$0.isLetter && !$0.isNumber }.joined(separator: "_") }
+        if table == "jobs", live == nil { name += "_with_deleted" }
+        let key = "account_id, \(order ?? ordered.joined(separator: ", "))"
         let condition = live.map { " WHERE \($0)" } ?? ""
         return "CREATE INDEX IF NOT EXISTS \(Schema.optionalIndexes)\(table)_by_\(name) ON \(table)(\(key))\(condition)"
     }

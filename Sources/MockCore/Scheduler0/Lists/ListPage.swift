@@ -21,7 +21,8 @@ struct ListPage {
         let direction = (request.call.query("orderByDirection") ?? "DESC").uppercased()
         guard ["ASC", "DESC"].contains(direction) else { throw Problem.unknownOrderDirection }
         order = Self.order(by: wanted, direction, ofJobs: plural == "jobs", request)
-        try index(wanted).make(request)
+        let isPlain = wanted == "id" || order == "\(wanted) \(direction), id \(direction)"
+        try (isPlain ? index(wanted) : index(wanted).ordered(by: order)).make(request)
     }
 
     private init(limit: Int64, offset: Int64) {

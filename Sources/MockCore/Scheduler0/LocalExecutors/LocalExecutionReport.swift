@@ -14,6 +14,8 @@ struct LocalExecutionReport {
     /// The two times as they were sent, under `dates-keep-offset`.
     private(set) var lastText: String?
     private(set) var nextText: String?
+    /// Whether the real server can read `nextExecutionTime`.
+    private(set) var hasValidNextTime = false
     let executionVersion: Int64
     let jobQueueVersion: Int64
 
@@ -32,6 +34,7 @@ struct LocalExecutionReport {
         guard isComplete else { return }
         lastExecution = Self.time(last, at: "\(pointer)/lastExecutionTime", api)
         nextExecution = Self.time(next, at: "\(pointer)/nextExecutionTime", api)
+        hasValidNextTime = nextExecution != nil && (try? GoTime.validate(next ?? "")) != nil
         if lastExecution != nil { lastText = Self.text(last, api) }
         if nextExecution != nil { nextText = Self.text(next, api) }
     }

@@ -12,14 +12,25 @@ enum LocalExecutors {
 
     private static func register(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("LocalExecutor", emptySecond: "body is nil")
-        var body = try ExecutorBody(fields)
-        // Registration ignores these fields; only PUT /executors/{id} sets them. Read in source: server-behaviour 8.
+        var body = try ExecutorBody(withoutIgnored(fields, request.api))
         (body.description, body.tags) = ("", [])
         if body.name.isEmpty { throw Problem.fieldRequired("name") }
         if body.command.isEmpty { throw Problem.fieldRequired("command") }
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
+        try body.trim(request.api)
         let id = try Executors.insert(body, type: .local, createdBy: createdBy, request)
         return .success(["id": .int(id)], status: 201)
+    }
+
+    /// A registration ignores `description` and `tags`; only PUT /executors/{id} sets them. The real server does not
+    /// even check their types. Observed: observed 9 (F7).
+    private static func withoutIgnored(_ fields: Fields, _ api: Scheduler0) throws -> Fields {
+        let message = "the real server ignores the description and the tags of a registration, whatever their type"
+        guard (try? (fields.string("description"), fields.strings("tags"))) == nil, api.hasWidenedQuirks,
+            api.isOnElseReport(.strictJobDecoding, when: .status(201), message)
+        else { return fields }
+        let used = fields.object.filter { !["description", "tags"].contains($0.key.lowercased()) }
+        return try Fields(.object(JSONObject(used)), structName: fields.structName)
     }
 
     // MARK: Pull
@@ -107,9 +118,10 @@ enum LocalExecutors {
     /// A row for another executor's job is only logged. Read in source: server-behaviour 8, Report effects.
     private static func apply(_ report: LocalExecutionReport, from executor: Int64, _ request: Request) throws {
         guard let outcome = Outcome(rawValue: report.state),
-            let job = try StoredJob.find(report.jobID, account: request.accountID, in: request.db),
-            job.executorID == executor || request.api.options.usesOldRule(.reportsChangeAnyJob)
+            let job = try StoredJob.find(report.jobID, account: request.accountID, in: request.db)
         else { return }
+        CrashWarnings(api: request.api, db: request.db).report(report, of: job)
+        guard job.executorID == executor || request.api.options.usesOldRule(.reportsChangeAnyJob) else { return }
         try ReportedResult(report: report, outcome: outcome, job: job, request: request).apply()
     }
 }

@@ -85,16 +85,16 @@ extension Scheduler0 {
     }
 
     /// Drops the predicted statuses if the real server would reject the request with the same status. A different
-    /// message alone is not a difference.
+    /// message alone is not a difference. If it would reject it with another, no success may be predicted.
     private func confirmDifferences(
         of sent: APIRequest, _ route: Route, _ parameters: [String: String], refusedWith status: Int, _ db: Database
     ) {
         guard differences.predictsStatus(otherThan: status) else { return }
-        let isSame = isRefusedByRealServer(with: status, db) { standIn in
+        let real = errorStatusOnRealServer(db) { standIn in
             let admission = try standIn.admit(sent, route: route, parameters: parameters, db: db)
             if case .admitted(let request) = admission { _ = try route.handler(request) }
         }
-        if isSame { differences.dropPredictedStatuses() }
+        if let real { differences.dropPredictedStatuses { real == status || $0 < 400 } }
     }
 
     private enum Admission {
@@ -140,7 +140,7 @@ extension Scheduler0 {
                 return try without(.accountHeaderInvalid)
             }
             let message = "the real server treats the unknown account \(id) as an empty one, in which writes fail"
-            guard isOnElseReport(.unknownAccountsUnchecked, when: .status(200), message) else {
+            guard isOnElseReport(.unknownAccountsUnchecked, when: .status(route.writes ? 500 : 200), message) else {
                 throw route.handlerReadsAccount && markTriggered(.missingAccountIsServerError)
                     ? Problem.accountMissing : .accountHeaderInvalid
             }

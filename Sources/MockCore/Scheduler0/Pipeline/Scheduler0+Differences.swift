@@ -19,9 +19,18 @@ extension Scheduler0 {
         _ = isOnElseReport(quirk, realBehaviour())
     }
 
-    /// Reports a quirk that no profile reproduces, unless it was disabled by name.
-    func warn(_ quirk: Quirk, _ realBehaviour: String) {
-        _ = differences.isOnElseReport(quirk, of: [], when: .taken) { realBehaviour }
+    /// Reports what no profile reproduces, unless the quirk was disabled by name.
+    func warn(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: String) {
+        _ = differences.isOnElseReport(quirk, of: [], when: .taken, at: pointer) { realBehaviour }
+    }
+
+    /// Notes that a warning is about this job, so that `withdraw(_:of:)` can take it back.
+    func remember(_ quirk: Quirk, of job: Int64) { quirkState.warnedJobs[quirk, default: []].insert(job) }
+
+    /// Notes that a warning no longer applies to this job. It is withdrawn with the last of its jobs.
+    func withdraw(_ quirk: Quirk, of job: Int64) {
+        guard quirkState.warnedJobs[quirk]?.remove(job) != nil, quirkState.warnedJobs[quirk] == [] else { return }
+        differences.withdraw(quirk, count: .max)
     }
 
     /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.
@@ -32,6 +41,9 @@ extension Scheduler0 {
 
     /// Whether the quirk is on, for a part of it that earlier releases lacked.
     func hasAsObserved(_ quirk: Quirk) -> Bool { quirks.contains(quirk) && hasObservedRules }
+
+    /// This is false only in the replay of an older recording: see `OldRule.quirksAsFirstRecorded`.
+    var hasWidenedQuirks: Bool { !options.usesOldRule(.quirksAsFirstRecorded) }
 
     /// Builds the error response, and records the quirks that change its format as triggered.
     func response(to problem: Problem) -> HTTPResponse {

@@ -29,6 +29,7 @@ enum Projects {
 
     private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try fields(request)
+        try StrictDecoding(api: request.api).check(project: fields)
         let name = try fields.string("name")?.trimmed ?? ""
         let description = try fields.string("description")?.trimmed ?? ""
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
@@ -51,6 +52,7 @@ enum Projects {
     /// Only the description changes; a name in the body is ignored.
     private static func update(_ request: Request) throws -> HTTPResponse {
         let fields = try fields(request)
+        try StrictDecoding(api: request.api).check(project: fields)
         let id = try pathID(request)
         let description = try fields.string("description")?.trimmed ?? ""
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }

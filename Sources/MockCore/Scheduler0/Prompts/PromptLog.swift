@@ -70,7 +70,9 @@ enum PromptLog {
             arguments.append(value)
         }
         if let search = call.query("search")?.trimmed, !search.isEmpty {
-            condition += " AND (INSTR(prompt, ?) > 0 OR INSTR(output, ?) > 0)"
+            // Observed: observed 9 (F8). Like SQLite's LIKE, LOWER knows only the case of ASCII letters.
+            let fold = request.api.markTriggered(.promptSearchIgnoresCase) ? "LOWER" : ""
+            condition += " AND (INSTR(\(fold)(prompt), \(fold)(?)) > 0 OR INSTR(\(fold)(output), \(fold)(?)) > 0)"
             arguments += [search, search]
         }
         for (name, comparison) in [("start", ">="), ("end", "<=")] {

@@ -37,7 +37,7 @@ struct PromptPipeline {
         let problem = sizeProblem(of: body)
         if let problem, !comesLast(problem) { throw problem }
         try quota.check(request)
-        let isBroke = try provider == "platform" && PlatformCredits(ofAccount: request.accountID, request).balance == 0
+        let isBroke = try isPlatforms && PlatformCredits(ofAccount: request.accountID, request).balance == 0
         let errorResponse = "the account has no platform AI credits left: the real server returns 402"
         if isBroke, request.api.isOnElseReport(.platformModelsCost, when: .status(402), errorResponse) {
             throw Problem.creditsExhausted
@@ -92,7 +92,11 @@ struct PromptPipeline {
         return .failure(.string(message), status: 500)
     }
 
-    private var provider: String { models.first?.provider ?? "" }
+    private var isPlatforms: Bool { models.first?.provider == "platform" }
+    /// The provider that responses and the log name. Observed: observed 9 (F8).
+    private var provider: String {
+        isPlatforms && request.api.markTriggered(.platformIsBedrock) ? "bedrock" : models.first?.provider ?? ""
+    }
     private var model: String { models.first?.model ?? "" }
 
     // MARK: Sizes
@@ -174,7 +178,7 @@ struct PromptPipeline {
             PromptLog.Entry(
                 kind: .prompt, prompt: body.prompt, provider: provider, model: model, output: text,
                 inputTokens: input, outputTokens: output, status: "success"), request)
-        guard provider == "platform" else { return }
+        guard isPlatforms else { return }
         var credits = try PlatformCredits(ofAccount: request.accountID, request)
         try credits.pay(input: input, output: output, model: model, promptRequest: row)
     }

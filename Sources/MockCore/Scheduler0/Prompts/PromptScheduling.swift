@@ -151,7 +151,7 @@ enum PromptScheduling {
         let advice =
             "Use POST /ai/prompt, and create the job yourself with six fields and a startDate that matches them."
         return try request.api.differences.advising(advice) {
-            let values = try JobRules(request).check(new: body)
+            let values = try JobRules(api: request.api, account: request.accountID, request.db).check(new: body)
             return try Jobs.insert(values, account: request.accountID, api: request.api, db: request.db)
         }
     }

@@ -120,6 +120,7 @@ struct TaskQueue {
         let output = try zip(jobs, sent).map { values, sent in
             let job = try Jobs.insert(values, account: account, batch: batch, api: api, db: db)
             batch = batch ?? job.id
+            try ScheduleWarnings(api: api).report(endOf: job, db)
             guard api.quirks.contains(.tasksEchoJobs) else { return job.json(api.quirks, lastExecution: now) }
             return try JobEcho(of: sent, api.quirks).json(job, lastExecution: now)
         }

@@ -17,11 +17,11 @@ struct AccountJobs {
             SELECT \(StoredJob.columns) FROM \(StoredJob.tables)
             WHERE account_id = ? AND date_deleted IS NULL ORDER BY jobs.id
             """, [account], StoredJob.init)
+        try CrashWarnings(api: api, db: db).report(featureThreeFor: jobs)
         let requeues = !jobs.isEmpty && api.markTriggered(.featureThreeRequeuesJobs)
         if requeues { try markAsChangedBySystem(evenInactive: true) }
         try db.run("UPDATE jobs SET status = 'active' WHERE account_id = ? AND date_deleted IS NULL", [account])
         for job in jobs {
-            try RunWarnings(api: api, db: db).report(activationOf: job)
             try QuotaStops(api: api, db: db).forget(job: job.id)
             if try !requeue(job), job.status == .inactive { try planner.plan(job: job.id) }
         }

@@ -44,13 +44,13 @@ extension JobRuns {
         if run.job.executorType == .local {
             // A one-time job stays active, and so can be pulled, until its run is reported.
             if run.job.spec.isEmpty || api.hasObservedRules && api.markTriggered(.reportedJobsStayActive) { return }
-        } else if run.job.isActive {
+        } else if run.job.isActive, !rules.runsAfterEnd {
             try reportRunAfterEnd(run)
         }
         let isRewritten = rules.rewritesFinishedJob && attempts.current(run) != nil && !dropped.contains(run.jobID)
         if isRewritten { try attempts.restoreJob(of: run) }
         guard run.job.isActive || isRewritten else { return }
-        try Planner(api: api, db: db).setInactive(job: run.jobID)
+        try JobEnds(api: api, db: db).end(job: run.jobID, recursUntil: run.job.spec.isEmpty ? nil : run.job.end)
         guard api.markTriggered(.finishingSetsDateModified) else { return }
         try db.run(
             "UPDATE jobs SET date_modified = ? WHERE id = ? AND date_modified IS NULL",
@@ -60,14 +60,17 @@ extension JobRuns {
     private func reportRunAfterEnd(_ run: Run<Job>) throws {
         let late = timetable(of: run.job).following(
             run.runAt, now: api.engine.clock.latest, RunRules(runsAfterEnd: true))
-        if let late, try !isOfContractSuite(run) {
-            api.report(.runsAfterEndDate, RunWarnings.afterEnd(job: run.jobID, at: late))
-        }
+        // An attempt that lasts beyond the end is the last, whatever was predicted when the job was written.
+        guard let late else { return api.withdraw(.runsAfterEndDate, of: run.jobID) }
+        if try !isOfContractSuite(run) { RunWarnings(api: api, db: db).report(runOf: run.jobID, afterEndAt: late) }
     }
 
     /// The suite's jobs meet differences on purpose, and get no warning.
+    static let suitesAuthor = "contract suite "
+
     func isOfContractSuite(_ run: Run<Job>) throws -> Bool {
-        try db.count("SELECT COUNT(*) FROM jobs WHERE id = ? AND created_by GLOB 'contract suite *'", [run.jobID]) > 0
+        let pattern = "\(Self.suitesAuthor)*"
+        return try db.count("SELECT COUNT(*) FROM jobs WHERE id = ? AND created_by GLOB ?", [run.jobID, pattern]) > 0
     }
 
     func finished(_ run: Run<Job>) throws { try attempts.forget(run) }

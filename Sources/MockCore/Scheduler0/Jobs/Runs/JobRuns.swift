@@ -24,6 +24,8 @@ final class JobRuns: JobSource {
         /// The startDate that the job shows. It is read only if `RunRules.logsStartDate` is set.
         var shownStart: String?
 
+        var hasDeletedExecutor: Bool { executorID != nil && executorType == nil }
+
         /// The number of calls that the real server logs as one attempt.
         func callsPerAttempt(retryMax: Int64) -> Int64 { executorType == .webhookURL ? retryMax + 1 : 1 }
     }
@@ -87,11 +89,17 @@ final class JobRuns: JobSource {
             executorType: (columns[.executorType] as String?).flatMap(ExecutorType.init(rawValue:)),
             aggregates: columns[.aggregates])
         if rules.logsStartDate {
-            let text =
-                (columns[.startText] as String?) ?? job.start.map { WrittenDate($0, in: timetable(of: job).zone).text }
-            job.shownStart = text ?? (columns[.dateCreated] as Instant).rfc3339()
+            job.shownStart = shownStart(of: job, text: columns[.startText], created: columns[.dateCreated])
         }
         return Run(row, job: job)
+    }
+
+    /// The startDate in an outcome's row, which has the offset of the job's zone. Observed: observed 9 (F1, F10).
+    private func shownStart(of job: Job, text: String?, created: Instant) -> String {
+        let zone = timetable(of: job).zone
+        let start = text.flatMap(WrittenDate.init) ?? job.start.map { WrittenDate($0, in: zone) }
+        guard api.hasWidenedQuirks else { return start?.text ?? created.rfc3339() }
+        return (start?.converted(to: zone) ?? WrittenDate(created, in: zone)).text
     }
 
     /// Quirks let a job have any retryMax. The largest number of retries, 5 s apart, takes 340 years.
@@ -104,7 +112,10 @@ final class JobRuns: JobSource {
         guard let old = attempts.current(run)?.job else { return run }
         var run = run
         if rules.keepsRequest, rules.logsStartDate {
-            run.job.shownStart = old.writtenStart?.text ?? old.dateCreated.rfc3339()
+            var job = run.job
+            job.timezone = old.timezone
+            job.start = old.startDate
+            run.job.shownStart = shownStart(of: job, text: old.startText, created: old.dateCreated)
         }
         if rules.keepsRequest { run.job.retryMax = Self.limited(retryMax: old.retryMax) }
         if rules.keepsRequest, let executor = old.executorID, executor != run.job.executorID {
@@ -160,6 +171,9 @@ final class JobRuns: JobSource {
         guard run.job.isActive || keptAttempt(of: run) != nil, !dropped.contains(run.jobID) else { return false }
         return rules.chargesAfterAttempt || !ledger.exhausted.contains(run.job.accountID)
     }
+
+    /// Whether the job's runs fail only in the mock, so that the real server has no retries to warn of.
+    func failsOnlyInMock(_ job: Job) -> Bool { job.hasDeletedExecutor && api.expects(.deletedExecutorsWork) }
 
     func hasEnded(_ job: Job) -> Bool { job.end.map { $0 <= api.engine.clock.now } ?? false }
 

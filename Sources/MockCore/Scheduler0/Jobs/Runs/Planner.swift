@@ -8,6 +8,7 @@ struct Planner {
 
     private var now: Instant { api.engine.clock.now }
     private var schedules: Schedules { Schedules(engine: api.engine, db: db, source: JobRuns.number) }
+    private var ends: JobEnds { JobEnds(api: api, db: db) }
 
     /// Plans the next run after a job was created or changed. A run that has begun is left alone, because the next run
     /// is planned when it ends.
@@ -20,7 +21,7 @@ struct Planner {
         }
         if old.hasBegun { return }
         let next = firstRun(of: job)
-        if next == nil { _ = try endIfOver(job) }
+        if next == nil { _ = try endIfOver(job) } else if old.runAt == nil { try ends.cancel(job: id) }
         if old.runAt == next, old.dueAt == next { return }
         try schedules.change(job: id, next: next, version: old.version)
         // If the run's time is unchanged, as after a pause and a resume, the execution log already has its row.
@@ -46,7 +47,8 @@ struct Planner {
         // On the real server, a paused job stays in the queue until it is due.
         let queued = old.dueAt ?? old.runAt.flatMap { $0 > now ? $0 : nil }
         guard let queued else {
-            if !staysIdle(job, old, next: next) { try plan(job: id) }
+            // Until its end, the job is in the real server's queue for the run that follows that end.
+            if try ends.isAwaited(of: id) || !staysIdle(job, old, next: next) { try plan(job: id) }
             return
         }
         guard try keeps(queued, of: job, next: next) else { return try plan(job: id) }
@@ -58,7 +60,7 @@ struct Planner {
         guard let next else {
             guard job.endDate != nil, api.hasObservedRules else { return false }
             if try isLocal(executor: job.executorID) { return api.markTriggered(.reportedJobsStayActive) }
-            return api.isOnElseReport(.runsAfterEndDate, RunWarnings.afterEnd(job: job.id, at: queued))
+            return RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: queued)
         }
         var message: String { "on the real server the next run stays at \(queued); here it is at \(next)" }
         return next != queued && api.isOnElseReport(.plannedRunStays, message)
@@ -113,7 +115,10 @@ struct Planner {
     /// Reports how the real server would schedule a new or changed job differently.
     private func reportDifferences(of job: StoredJob, next: Instant?, ofFirstRun: Bool = true) {
         guard job.status == .active else { return }
-        if ofFirstRun, let (quirk, onRealServer) = firstRunOnRealServer(of: job) {
+        // The times below are not the real server's if that moves the job's dates.
+        if ofFirstRun, job.startDate == nil || !api.differences.hasNoted(.zuluDatesAreLocal),
+            let (quirk, onRealServer) = firstRunOnRealServer(of: job)
+        {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var inMock: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
             if onRealServer != documented {
@@ -160,18 +165,14 @@ struct Planner {
             spec: job.spec, timezone: job.timezone, start: job.startDate, end: job.endDate)
     }
 
-    /// Deactivates a job that has no further run. A job whose spec never matches has not ended, and stays active.
+    /// Ends a job that has no further run. A job whose spec never matches has not ended, and stays active.
     /// Read in source: server-behaviour 6.2.
     private func endIfOver(_ job: StoredJob) throws -> StoredJob {
         guard job.status == .active, job.dateDeleted == nil, !timetable(of: job).isImpossible else { return job }
-        try setInactive(job: job.id)
+        guard try ends.end(job: job.id, recursUntil: job.spec.isEmpty ? nil : job.endDate) else { return job }
         var ended = job
         ended.status = .inactive
         return ended
-    }
-
-    func setInactive(job id: Int64) throws {
-        try db.run("UPDATE jobs SET status = 'inactive' WHERE id = ?", [id])
     }
 
     /// Cancels the job's next run, unless that run has begun.

@@ -21,8 +21,9 @@ struct QuotaStops {
             "SELECT id, spec <> '', end_date FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
             [account]
         ) { (id: $0[0] as Int64, recurs: $0[1] as Bool, end: $0[2] as Instant?) }
-        // A one-time job whose run has begun misses no run, so it does not count as stopped.
-        let jobs = active.filter { $0.recurs || waiting.contains($0.id) }
+        // A job whose last run has begun misses no run, so it does not count as stopped.
+        let ending = try JobEnds(api: api, db: db).awaited()
+        let jobs = active.filter { $0.recurs && !ending.contains($0.id) || waiting.contains($0.id) }
         for job in jobs { try db.run("INSERT OR REPLACE INTO quota_stops VALUES (?, ?)", [job.id, now]) }
         try AccountJobs(api: api, db: db, account: account).deactivate(
             markingAll: api.quirks.contains(.quotaCheckedAfterAttempt))

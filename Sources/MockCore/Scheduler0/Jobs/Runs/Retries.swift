@@ -60,6 +60,7 @@ extension JobRuns {
         }
         let isRetried = run.attempt < retryMax
         let isPaid = try isRetried && chargeRetry(of: run)
+        if failsOnlyInMock(run.job) { return isRetried ? Retries.pause : nil }
         if !isPaid, costsMoreOnRealServer(run, real) { noteUnpaidAttempt(of: run) }
         guard isRetried else { return nil }
         // Even the first retry differs, in its time or in what is logged.

@@ -1,18 +1,21 @@
 import CivilTime
 import Scheduler0API
 
-/// Reports the changes that the real server loses or ignores because a run is in progress, and those that make it
-/// crash. Observed: observed 7 (J1, J5, J6, J9).
+/// Reports the changes that the real server loses or ignores because a run is in progress.
+/// Observed: observed 7 (J5, J6, J9).
 struct RunWarnings {
     let api: Scheduler0
     let db: Database
 
-    static func afterEnd(job: Int64, at run: Instant) -> String {
-        "the real server runs job \(job) once more after its endDate, at \(run)"
+    /// Returns whether the mock makes that run too.
+    @discardableResult
+    func report(runOf job: Int64, afterEndAt run: Instant) -> Bool {
+        api.remember(.runsAfterEndDate, of: job)
+        return api.isOnElseReport(
+            .runsAfterEndDate, "the real server runs job \(job) once more after its endDate, at \(run)")
     }
 
     func report(changeOf old: StoredJob, to new: StoredJob) throws {
-        if old.status == .inactive, new.status == .active { try report(activationOf: new) }
         guard let run = try runInProgress(of: old.id) else { return try report(extensionOf: old, to: new) }
         let changesRequest = old.data != new.data || old.executorID != new.executorID || old.retryMax != new.retryMax
         let changesTimes = old.startDate != new.startDate || old.endDate != new.endDate || old.timezone != new.timezone
@@ -58,25 +61,17 @@ struct RunWarnings {
         }
     }
 
-    func report(activationOf job: StoredJob) throws {
-        guard job.spec.isEmpty, job.lastRun != nil, try !Planner(api: api, db: db).isLocal(executor: job.executorID)
-        else { return }
-        api.warn(
-            .finishedJobsCrashServer,
-            "the real server crashes at every start once the finished one-time job \(job.id) is active again")
-    }
-
     func reportRetries(of job: Int64) {
         api.report(.attemptsKeepTheirRequest, "the real server still retries job \(job), with its old body and URL")
     }
 
     private var schedules: Schedules { Schedules(engine: api.engine, db: db, source: JobRuns.number) }
 
-    private func runInProgress(of job: Int64) throws -> Run<JobRuns.Job>? {
-        guard try schedules.find(job: job)?.hasBegun == true, let run = try JobRuns(api: api, db: db).find(job) else {
-            return nil
-        }
-        return run.job.executorType == .local ? nil : run
+    /// The job's run, if the real server would be calling it or waiting for its retry too.
+    func runInProgress(of job: Int64) throws -> Run<JobRuns.Job>? {
+        let source = JobRuns(api: api, db: db)
+        guard try schedules.find(job: job)?.hasBegun == true, let run = try source.find(job) else { return nil }
+        return run.job.executorType == .local || source.failsOnlyInMock(run.job) ? nil : run
     }
 
     private func awaitsRetry(_ run: Run<JobRuns.Job>) -> Bool {

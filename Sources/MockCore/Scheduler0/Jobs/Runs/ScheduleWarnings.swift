@@ -1,7 +1,8 @@
 import CivilTime
 import Cron
+import Scheduler0API
 
-/// Reports where the real server's cron library would run a job differently. Measured: observed 1 (M2, M4, M8).
+/// Reports where the real server would run a schedule differently. Measured: observed 1 (M2, M4, M8), observed 8 (C4).
 struct ScheduleWarnings {
     let api: Scheduler0
 
@@ -14,11 +15,11 @@ struct ScheduleWarnings {
         guard let spec = timetable.spec, start <= end else { return }
         let zone = timetable.zone
         func local(_ instant: Instant) -> String { instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant)) }
-        let busy = "the real server keeps a CPU core busy searching for the next run"
-        if spec.isImpossible { return api.warn(.endlessCronSearch, "spec `\(spec)` never matches: \(busy)") }
+        let stall = "once the real server searches for the next run, the jobs of every account stop"
+        if spec.isImpossible { return api.warn(.endlessCronSearch, "spec `\(spec)` never matches: \(stall)") }
         if let run = spec.firstUnreachableRun(during: start...end, in: zone) {
             let gap = "spec `\(spec)` has no match for over five years before \(local(run))"
-            api.warn(.endlessCronSearch, "\(gap): \(busy)")
+            api.warn(.endlessCronSearch, "\(gap): \(stall)")
             if run <= timetable.end ?? run {
                 _ = api.isOnElseReport(.cronSearchFiveYears, "\(gap): the real server never finds that run")
             }
@@ -34,4 +35,20 @@ struct ScheduleWarnings {
         }
     }
 
+    /// Reports an endDate that a request has put between two runs. Observed: observed 7 (J2).
+    func report(endOf job: StoredJob, _ db: Database) throws {
+        let now = api.engine.clock.now
+        // An end beyond the horizon stands for "never". The other quirks change the runs, and have their own warning.
+        guard job.status == .active, let end = job.endDate, end > now, end < now + Self.horizon,
+            !api.quirks.contains(.runsAfterEndDate),
+            ![.zuluDatesAreLocal, .cronSecondsFirst, .idleJobsStayIdle].contains(where: api.differences.hasNoted)
+        else { return }
+        if job.createdBy.hasPrefix(JobRuns.suitesAuthor) { return }
+        let planner = Planner(api: api, db: db)
+        guard let first = planner.firstRunOnRealServer(of: job)?.1 ?? planner.possibleRun(of: job), first < end,
+            let late = planner.timetable(of: job).runAfterEnd(from: first),
+            try !planner.isLocal(executor: job.executorID)
+        else { return }
+        RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: late)
+    }
 }

@@ -52,6 +52,13 @@ struct Timetable {
         return timetable.following(run, now: now)
     }
 
+    /// The run after the end, for a job that runs at `run` and then by its spec. It is nil if the end is on a run.
+    func runAfterEnd(from run: Instant) -> Instant? {
+        guard spec != nil, let end else { return nil }
+        let next = Timetable(spec: spec, zone: zone).first(from: end, created: run, lastRun: run)
+        return next == end ? nil : next
+    }
+
     /// The smallest step of a clock.
     private static let tick = Span(milliseconds: 1)
 

@@ -1,0 +1,115 @@
+import MockCore
+import Testing
+import WireJSON
+
+/// A job's endDate, and the warnings about the dates that a client sends.
+@Suite struct JobEndTests {
+    /// A monthly job whose last run is on 1 January, and whose end is on the 31st.
+    private static let subscription: JSONObject = ["spec": "0 0 9 1 * *", "endDate": "2026-01-31T23:59:59Z"]
+
+    @Test(arguments: Profile.allCases)
+    func aJobThatIsExtendedBeforeItsEndGoesOn(profile: Profile) throws {
+        let test = try TestWorld {
+            $0.profile = profile
+            $0.quirks = ["task-events-first": false]
+        }
+        let job = test.soundJob(Self.subscription)
+        try test.advance(by: "P14D")
+        #expect(test.get(job)["status"] == "active")
+        #expect(test.update(job, ["endDate": "2026-03-01T09:00:00Z"]).status == 200)
+        #expect(try test.advance(by: "P90D")["fired"] == 2)
+        #expect(test.get(job)["status"] == "inactive")
+    }
+
+    @Test(
+        arguments: [
+            (subscription, "P30D", "active"), (subscription, "P31D", "inactive"),
+            (["spec": nil, "endDate": "2026-01-31T23:59:59Z"], "P1D", "inactive"),
+        ] as [(JSONObject, String, JSON)])
+    func aJobIsInactiveAfterItsEndOrItsOnlyRun(fields: JSONObject, span: String, status: JSON) throws {
+        let test = try TestWorld()
+        let job = test.soundJob(fields)
+        #expect(try test.advance(by: span)["fired"] == 1)
+        #expect(test.get(job)["status"] == status)
+    }
+
+    @Test func aPausedJobStaysPausedWhenItIsExtended() throws {
+        let test = try TestWorld()
+        let job = test.soundJob(Self.subscription)
+        try test.advance(by: "P14D")
+        for change in [["status": "inactive"], ["endDate": "2026-03-01T09:00:00Z"]] as [JSONObject] {
+            #expect(test.update(job, change).status == 200)
+        }
+        #expect(try test.advance(by: "P90D")["fired"] == 0)
+        #expect(test.get(job)["status"] == "inactive")
+    }
+
+    @Test func theEndSurvivesARestart() throws {
+        let path = StateTests.database(true)
+        var test = try TestWorld(database: path)
+        let job = test.soundJob(Self.subscription)
+        try test.advance(by: "P14D")
+        test = try TestWorld()
+        test = try TestWorld(database: path)
+        #expect(test.get(job)["status"] == "active")
+        try test.advance(by: "P31D")
+        #expect(test.get(job)["status"] == "inactive")
+    }
+
+    @Test(
+        arguments: [
+            (["endDate": "2026-12-31T23:59:59Z"], ["runs-after-end-date"]),
+            (["endDate": "2026-12-31T09:00:00Z"], []),
+            (["endDate": "9999-12-31T23:59:59Z"], []),
+            (["endDate": "2026-12-31T23:59:59Z", "status": "inactive"], []),
+            (["endDate": "2026-12-31T23:59:59Z", "spec": nil], []),
+            (["startDate": "2026-01-01T00:00:00Z", "spec": nil], ["past-dates-refused"]),
+            (["startDate": "2026-01-01T00:00:01Z", "spec": nil], []),
+        ] as [(JSONObject, [String])])
+    func aWarningComesWithTheCreation(fields: JSONObject, expected: [String]) throws {
+        let test = try TestWorld()
+        #expect(test.soundJob(fields) == 1)
+        #expect(test.differences == expected)
+    }
+
+    @Test func anEndBetweenRunsWarnsWithTheUpdate() throws {
+        let test = try TestWorld()
+        #expect(test.update(test.soundJob(), ["endDate": "2026-12-31T23:59:59Z"]).status == 200)
+        #expect(test.differences == ["runs-after-end-date"])
+    }
+
+    @Test func aStartAtThePresentInstantWarnsUnderServerToo() throws {
+        let test = try TestWorld {
+            $0.profile = .server
+            $0.quirks = ["task-events-first": false]
+        }
+        #expect(test.soundJob(["startDate": "2026-01-01T00:00:00Z", "spec": nil]) == 1)
+        #expect(test.differences == ["past-dates-refused"])
+    }
+
+    @Test(arguments: [("2026-01-04T14:00:00Z", []), ("2026-01-05T14:00:00Z", ["zulu-dates-are-local"])])
+    func aDateFromAResponseIsNoDifference(end: String, expected: [String]) throws {
+        let test = try TestWorld()
+        var fields: JSONObject = [
+            "timezone": "America/New_York", "startDate": "2026-01-01T09:00:00-05:00",
+            "endDate": "2026-01-04T09:00:00-05:00",
+        ]
+        #expect(test.get(test.soundJob(fields))["endDate"] == "2026-01-04T14:00:00Z")
+        fields["endDate"] = .string(end)
+        test.soundJob(fields)
+        #expect(test.differences == expected)
+    }
+
+    @Test func theDatesOfASeedGetNoWarning() throws {
+        let test = try TestWorld()
+        let jobs: JSON = [
+            ["executorId": 456, "startDate": "2026-01-01T00:00:00Z"],
+            [
+                "executorId": 456, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z",
+                "endDate": "2026-12-31T23:59:59Z",
+            ],
+        ]
+        #expect(test.control("PUT", "state", ["extends": "quickstart", "jobs": jobs]).status == 204)
+        #expect(test.differences == [])
+    }
+}
