@@ -11,7 +11,7 @@ enum Main {
         StopRequest.listen()
         let arguments = Array(CommandLine.arguments.dropFirst())
         if arguments.first.map({ $0 == "serve" || $0.hasPrefix("-") }) ?? true { MockServer.prepare() }
-        exit(outcome(of: arguments))
+        StopRequest.end(withCode: outcome(of: arguments))
     }
 
     private static func run(_ parsed: any ParsableCommand, _ arguments: [String]) throws {

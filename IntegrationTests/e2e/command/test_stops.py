@@ -7,6 +7,7 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
 import termios
 import threading
 import time
@@ -56,8 +57,8 @@ def start(program, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     started = []
 
-    def run(*arguments, hangup=signal.SIG_DFL):
-        started.append(Running([program, *arguments], hangup))
+    def run(*arguments, hangup=signal.SIG_DFL, shell=()):
+        started.append(Running([*shell, program, *arguments], hangup))
         return started[-1]
 
     yield run
@@ -100,6 +101,11 @@ def npm_run(running):
     return signal.SIGINT
 
 
+def code_after(stop, code):
+    """After a typed Ctrl-C, the program ends by that signal. A shell reports 130, and ends its script."""
+    return -signal.SIGINT if stop in (ctrl_c, npm_run) else code
+
+
 # Each command is started and stopped, and must have lost nothing.
 
 
@@ -132,7 +138,7 @@ def tail(name, start, stop, world):
 def wrapper(name, start, stop, _world):
     running = start(name, REPORT, "--", "sh", "-c", "echo $$ >pid; echo begun >/dev/tty; exec sleep 200")
     number = stop(running.until("begun\r\n"))
-    assert running.exit_code() == 128 + number
+    assert running.exit_code() == code_after(stop, 128 + number)
     assert json.loads(Path("report.json").read_text())["interrupted"]
     assert not Path("/proc", Path("pid").read_text().strip()).exists()
 
@@ -165,7 +171,7 @@ def suite(name, start, stop, world):
     with stalled(start, world, name, *options) as (running, goes_on):
         stop(running)
         goes_on.set()
-        assert running.exit_code() == 130
+        assert running.exit_code() == code_after(stop, 130)
     for account in world.state()["accounts"]:
         assert "contract" not in json.dumps(rows(world.url, account["id"]))
     assert os.listdir() == (["report.json"] if name == "contract" else [])
@@ -199,8 +205,45 @@ def test_a_second_ctrl_c_ends_the_suite_without_its_clean_up(start, world):
     with stalled(start, world, "contract", "--only=projects", REPORT) as (running, _):
         ctrl_c(running)
         ctrl_c(running.until("interrupt again"))
-        assert running.exit_code() == 130
+        assert running.exit_code() == -signal.SIGINT
     assert os.listdir() == []
+
+
+COUNTER = """
+import signal, sys, time
+signals = []
+signal.signal(signal.SIGINT, lambda *_: signals.append(1))
+print("begun", flush=True)
+while not signals:
+    time.sleep(0.01)
+time.sleep(0.3)
+sys.exit(len(signals))
+"""
+
+
+@pytest.mark.parametrize("prefix", [[], ["setsid", "--wait"]], ids=["plain", "own-group"])
+def test_one_ctrl_c_reaches_the_command_once_and_its_own_code_is_passed_on(start, prefix):
+    ctrl_c(running := start("exec", "--", *prefix, sys.executable, "-c", COUNTER).until("begun"))
+    assert running.exit_code() == 1
+
+
+def test_ctrl_c_reaches_a_command_under_timeout(start):
+    command = ["timeout", "100", "sh", "-c", "echo begun; sleep 90; touch finished"]
+    ctrl_c(running := start("exec", "--", *command).until("begun"))
+    assert running.exit_code() != 0 and os.listdir() == []
+
+
+@pytest.mark.parametrize("name", ["exec", "sweep"])
+def test_ctrl_c_ends_the_calling_script(start, name):
+    loop = ["bash", "-c", 'for round in 1 2; do touch $round; "$@"; done', "bash"]
+    ctrl_c(running := start(name, "--", "sh", "-c", "echo begun >/dev/tty; exec sleep 90", shell=loop).until("begun"))
+    assert running.exit_code() == -signal.SIGINT and os.listdir() == ["1"]
+
+
+def test_a_program_that_sends_sigint_sees_the_exit_code(start):
+    running = start("exec", "--", "sh", "-c", "echo begun; exec sleep 90").until("begun")
+    running.process.send_signal(signal.SIGINT)
+    assert running.exit_code() == 130
 
 
 def test_serve_obeys_nohup(start):

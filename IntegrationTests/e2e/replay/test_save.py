@@ -258,3 +258,17 @@ def test_a_misspelt_world_or_file_replaces_nothing(cli, tmp_path):
             result = cli("save", file, "--world", world, "--url", server.url)
             assert (result.returncode, reason in result.stderr, (tmp_path / file).read_bytes()) == (2, True, before)
         assert cli("save", "new.json", "--world", "typo", "--url", server.url).returncode == 0
+
+
+@pytest.mark.parametrize("option, text", [("seed_file", '{"jobs": []}'), ("profile_file", '{"profile": "server"}')])
+def test_the_servers_input_files_are_not_replaced(cli, tmp_path, option, text):
+    for name in ("input.json", "copy.json"):
+        (tmp_path / name).write_text(text)
+    (tmp_path / "link.json").symlink_to("input.json")
+    with Server(**{option: tmp_path / "input.json"}) as server:
+        server.world().advance(hours=1)
+        for name in ("input.json", "link.json"):
+            result = cli("save", name, "--url", server.url)
+            assert result.returncode == 2 and f"the server's --{option.replace('_', '-')}" in result.stderr
+        assert cli("save", "copy.json", "--url", server.url).returncode == 0
+    assert (tmp_path / "input.json").read_text() == text

@@ -58,7 +58,10 @@ final class Recorder: Clearable, WorldObserver {
     /// Handles `GET /__admin/recording`. The file is built outside the actor, so that requests need not wait for it.
     static func export(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let recording = context.world.recorder.recording
-        return await LongWork.run { ControlResponse.json(recording.json) }
+        var response = await LongWork.run { ControlResponse.json(recording.json) }
+        let inputs = context.world.inputFiles()
+        if !inputs.isEmpty { response.headers.append(("X-Mock-Input-Files", inputs.joined(separator: ","))) }
+        return response
     }
 
     // MARK: Observing

@@ -17,6 +17,7 @@ final class ServedWorld: Sendable {
     let sweep: WorldSweep
     /// Only the default world has this, and only if the server was started with a recording.
     let replay: ReplayClient?
+    let inputFiles: @Sendable () -> [String]
 
     /// - Parameter awaitsSeed: The world loads its seed after the settings and the clock that a test sets next.
     init(name: WorldName, options: WorldOptions, awaitsSeed: Bool, _ recipe: Worlds.Recipe) throws {
@@ -46,6 +47,7 @@ final class ServedWorld: Sendable {
             archive: instruments.archive)
         sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
         replay = replayed.map { _ in ReplayClient(isReplaying: true) }
+        inputFiles = instruments.inputFiles
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
         var observers: [any WorldObserver] = [
@@ -97,4 +99,6 @@ package struct Instruments: Sendable {
     package var archive: RecordingArchive?
     /// The default world is rebuilt from this recording, and no world sends webhooks to outside addresses.
     package var replay: Recording?
+    /// Lists the files that the server was started with, so that `save` replaces none of them.
+    package var inputFiles: @Sendable () -> [String] = { [] }
 }

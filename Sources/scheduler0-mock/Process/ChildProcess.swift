@@ -25,7 +25,7 @@ struct ChildProcess {
         StopRequest.postpone(includingQuit: true)
     }
 
-    /// Starts `command`, which is looked up in `PATH`.
+    /// Starts `command`, which is looked up in `PATH`. A script without a shebang runs with `sh`, as under `env`.
     ///
     /// - Parameter actions: Redirects the standard streams. The child then leads a process group of its own.
     init(command: [String], environment: [String: String], ownGroupWith actions: UnsafePointer<FileActions>? = nil)
@@ -45,22 +45,39 @@ struct ChildProcess {
         let group = actions == nil ? 0 : POSIX_SPAWN_SETPGROUP
         posix_spawnattr_setflags(&attributes, Int16(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
 
-        var arguments = command.map { strdup($0) } + [nil]
         var variables = environment.map { strdup("\($0.key)=\($0.value)") } + [nil]
-        defer { for text in arguments + variables { free(text) } }
+        defer { for text in variables { free(text) } }
         // A process that outlives the command must not keep the server's port open.
         for descriptor in Self.ownDescriptors { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         var processID: pid_t = 0
-        let error = posix_spawnp(&processID, command[0], actions, &attributes, &arguments, &variables)
+        func spawn(_ command: [String]) -> Int32 {
+            var arguments = command.map { strdup($0) } + [nil]
+            defer { for text in arguments { free(text) } }
+            return posix_spawnp(&processID, command[0], actions, &attributes, &arguments, &variables)
+        }
+        var error = spawn(command)
+        let file = error == 0 ? nil : ProgramFile(command[0])
+        if error == ENOEXEC, let file, file.isText {
+            error = spawn(["/bin/sh", "--", file.path] + command.dropFirst())
+        }
         guard error == 0 else {
-            throw .cannotStart("cannot run \(command[0]): \(String(cString: strerror(error)))")
+            let cause = file?.cause(of: error) ?? String(cString: strerror(error))
+            throw .cannotStart("cannot run \(command[0]): \(cause)")
         }
         self.processID = processID
     }
 
     /// Waits for the child's end and passes signals on meanwhile. Returns its exit code.
     func wait() -> Int32 {
-        StopRequest.handle(includingQuit: true) { if !$0.hasReachedGroup { kill(processID, $0.signal) } }
+        StopRequest.handle(includingQuit: true) { request in
+            let group = getpgid(processID)
+            if !request.hasReachedGroup {
+                kill(processID, request.signal)
+            } else if group != getpgrp() {
+                // The terminal does not reach a command that has left our process group, as `timeout` does.
+                kill(group == processID ? -group : processID, request.signal)
+            }
+        }
         defer { StopRequest.postpone(includingQuit: true) }
         var status: Int32 = 0
         while waitpid(processID, &status, 0) < 0, errno == EINTR {}

@@ -37,7 +37,7 @@ enum Interruptible {
     static let exitCode: Int32 = 130
 
     private static func interrupt<Value>(_ task: Task<Value, any Error>, _ request: StopRequest) {
-        if request.isInsistent { exit(exitCode) }
+        if request.isInsistent { request.endAtOnce() }
         if task.isCancelled { return }
         task.cancel()
         Standard.error.write("scheduler0-mock: interrupted: removing test data (interrupt again to exit immediately)\n")
@@ -60,6 +60,12 @@ final class ProgressLine: Sendable {
         let text = "\(done) checks\(failures)  \(check.fullName)".prefix(100)
         end()
         Standard.error.write(String(text))
+    }
+
+    /// Prints a message on a line of its own.
+    static func print(_ message: String) {
+        ProgressLine().end()
+        Standard.error.write("scheduler0-mock: \(message)\n")
     }
 
     func end() {

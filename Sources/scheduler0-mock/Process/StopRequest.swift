@@ -20,6 +20,7 @@ struct StopRequest: Sendable {
         var handler: (@Sendable (StopRequest) -> Void)?
         var handlesQuit = false
         var latest: StopRequest?
+        var wasCtrlCTyped = false
     }
 
     /// SIGHUP is left alone if it was ignored at the start, as under `nohup`.
@@ -54,8 +55,24 @@ struct StopRequest: Sendable {
     /// From now on a request is only noted in `latest`.
     static func postpone(includingQuit: Bool = false) { handle(includingQuit: includingQuit) { _ in } }
 
+    /// Ends the process. After a typed Ctrl-C, 130 becomes an end by that signal. A shell shows the same code, but only
+    /// then does it also leave the script or loop around this program.
+    static func end(withCode code: Int32) -> Never {
+        if code == Interruptible.exitCode, state.withLock({ $0.wasCtrlCTyped }) {
+            StopRequest(signal: SIGINT, hasReachedGroup: true).endProcess()
+        }
+        exit(code)
+    }
+
+    /// Ends the process from within a handler.
+    func endAtOnce() -> Never {
+        if hasReachedGroup, signal == SIGINT { endProcess() }
+        exit(Interruptible.exitCode)
+    }
+
     private func deliver() {
         Self.state.withLock { state in
+            if hasReachedGroup, signal == SIGINT { state.wasCtrlCTyped = true }
             guard let handler = state.handler, signal != SIGQUIT || state.handlesQuit else { return endProcess() }
             var request = self
             if let last = state.latest {

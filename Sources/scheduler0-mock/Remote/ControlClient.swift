@@ -54,6 +54,15 @@ struct ControlClient: Sendable {
         return ResponseField(json: isEmpty ? [:] : try self.body(of: response), source: Self.source(method, path))
     }
 
+    /// Returns the world's recording, and the server's ``InputPaths/labels``. An earlier release sends none.
+    func recording() async throws -> (response: ResponseField, inputs: [Substring]) {
+        let response = try await exchange("GET", "recording", .none, timeout: Self.longestWait, streamingTo: nil)
+        return (
+            ResponseField(json: try body(of: response), source: Self.source("GET", "recording")),
+            response.header("X-Mock-Input-Files")?.split(separator: ",") ?? []
+        )
+    }
+
     private static func source(_ method: String, _ path: String) -> String {
         "the response to \(method) /__admin/\(path.prefix { $0 != "?" })"
     }

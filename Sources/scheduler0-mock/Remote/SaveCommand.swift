@@ -25,7 +25,11 @@ struct SaveCommand: ParsableCommand {
     func run() throws {
         let replacesFile = file != "-" && output.hasContents
         let client = try remote.connect(refusingNewWorld: replacesFile ? "\(file) was not replaced" : nil)
-        let response = try waitFor { try await client.send("GET", "recording", timeout: ControlClient.longestWait) }
+        let (response, inputs) = try waitFor { try await client.recording() }
+        if replacesFile, let source = output.identity.flatMap({ InputPaths.source(of: $0, in: inputs) }) {
+            throw CommandFailure.cannotStart(
+                "save: \(file) was not replaced: it is the server's \(source). Choose another name.")
+        }
         let recording = try Remote.RecordingSummary(from: response)
         let steps = recording.stepCount
         if let reason = recording.incomplete, replacesFile {

@@ -33,6 +33,18 @@ enum InputPaths {
 
     static func note(_ path: String, from source: String) { all.withLock { $0.append((path, source)) } }
 
+    /// A label such as `2049:131=--seed-file` for each file that exists. It tells a client nothing about the paths.
+    static var labels: [String] {
+        all.withLock { $0 }.compactMap { input in
+            identity(of: input.path).flatMap { $0.contains("/") ? nil : "\($0)=\(input.source)" }
+        }
+    }
+
+    /// The source of the file with this identity, among the `labels` of another process.
+    static func source(of identity: String, in labels: [Substring]) -> Substring? {
+        labels.first { $0.hasPrefix("\(identity)=") }?.dropFirst(identity.count + 1)
+    }
+
     /// The sources that name this file, by any path.
     static func sources(of path: String) -> Set<String> {
         guard let file = identity(of: path) else { return [] }
