@@ -17,7 +17,10 @@ struct MutationTests {
         let pattern = try ProcessInfo.processInfo.environment["MUTATION"].map { try Regex($0) }
         let chosen = pattern.map { pattern in Mutations.all.filter { "\($0.scenario): \($0)".contains(pattern) } }
         try #require(chosen?.isEmpty != true, "MUTATION matches no row")
-        let all = (chosen ?? Sample.rows(Mutations.all, oneIn: 20)).flatMap { mutation in
+        // MUTATION_SEED chooses the sample. `.ci/run` sets it to the start of the commit's hash.
+        let text = ProcessInfo.processInfo.environment["MUTATION_SEED"] ?? "1"
+        let seed = try #require(UInt64(text, radix: 16), "MUTATION_SEED must be 1 to 16 hexadecimal digits")
+        let all = (chosen ?? Sample.rows(Mutations.all, oneIn: 20, seed: seed)).flatMap { mutation in
             SuiteOptions.Profile.allCases.map { (mutation, $0) }
         }
         let waiting = all.filter { ["runs", "webhooks"].contains($0.0.scenario) }

@@ -108,7 +108,8 @@ enum SubtleMutations {
         Mutation("a credential is made twice", sees: "credentials", of: ["createCredential"], again(201)),
         Mutation("jobs are made twice", sees: "batches", of: ["createJobs"], again(202)),
         Mutation("tokens are added twice", sees: "accounts", of: ["addAccountTokens"], again(200)),
-        Mutation("a prompt is answered and paid twice", sees: "prompts", of: ["createJobsFromPrompt"], again(200)),
+        Mutation("a prompt is answered and paid twice", sees: "prompts", of: ["createJobsFromPrompt"], again(200))
+            .that(.fails("an answered prompt counts once in the AI usage")),
         Mutation(
             "a prompt costs nothing", sees: "prompts", of: ["getAccountTokens"],
             .set("/data/tokens", 10_000)

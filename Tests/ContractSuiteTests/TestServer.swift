@@ -3,6 +3,7 @@ import ContractSuite
 import Logging
 import MockCore
 import MockServer
+import OpenAPIContract
 import Scheduler0Client
 import Sockets
 import WireJSON
@@ -34,10 +35,13 @@ struct TestServer {
 extension Suite {
     /// A suite with the document of this package.
     init(_ target: SuiteTarget, _ options: SuiteOptions = .init()) throws {
-        let document = try APIDocument.builtIn.get()
-        self.init(
-            target: target, options: options, document: document.contract, source: try JSON.parse(document.bytes),
-            wall: { WallClock().now })
+        let (document, source) = try Self.documented.get()
+        self.init(target: target, options: options, document: document, source: source, wall: { WallClock().now })
+    }
+
+    private static let documented = Result {
+        let source = try JSON.parse(APIDocument.builtIn.get().bytes)
+        return (try OpenAPIDocument(source.asDocumented), source)
     }
 }
 

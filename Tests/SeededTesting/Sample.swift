@@ -12,9 +12,9 @@ package enum Sample {
         #endif
     }
 
-    /// The rows of a table to run, in their order.
-    package static func rows<Row>(_ all: [Row], oneIn share: Int, test: String = #function) -> [Row] {
-        var generator = SeededGenerator(seed: 1)
+    /// The rows of a table to run, in their order. The seed chooses them.
+    package static func rows<Row>(_ all: [Row], oneIn share: Int, seed: UInt64 = 1, test: String = #function) -> [Row] {
+        var generator = SeededGenerator(seed: seed)
         let chosen = all.indices.shuffled(using: &generator).prefix(count(all.count, oneIn: share, test: test))
         return chosen.sorted().map { all[$0] }
     }

@@ -171,3 +171,11 @@ def test_the_profile_does_not_excuse_similar_violations(start, target, path, sen
     target.response = 400, {}, returned
     proxy.send("PUT", f"/api/v1/{path}", sent)
     assert proxy.exit_code() == 1
+
+
+@pytest.mark.parametrize(("path", "exit_code"), [("account/ai-settings", 0), ("ai/settings", 1)])
+def test_only_a_deprecated_path_may_be_absent(start, target, path, exit_code):
+    proxy = start(target.url, "--profile", "server")
+    target.response = 404, {"Content-Type": "text/plain; charset=utf-8"}, b"404 page not found\n"
+    assert proxy.send("GET", f"/api/v1/{path}")[1] == target.response[2]
+    assert proxy.exit_code() == exit_code

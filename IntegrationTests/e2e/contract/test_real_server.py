@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from support.checkout import ROOT
 from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
+from support.har import entry
 from support.node_2026 import DEPRECATED, node_2026
 
 SERVER = ["--profile", "server"]
@@ -40,6 +41,42 @@ def passed(report, scenario):
 def test_the_real_servers_recording_passes():
     result = run("contract", "--har", ROOT / "Fixtures/contract/server-2026.har", *SERVER)
     assert result.returncode == 0 and "352 exchanges; 0 breaches" in result.stdout, result.stdout
+
+
+@pytest.mark.parametrize(
+    "field, value, quirk",
+    [("retryMax", -5, "negative-retries-accepted"), ("status", "deleted", "deleted-jobs-readable"),
+     ("uniqueId", "", "outcomes-have-no-identity")],
+)
+def test_what_only_the_real_server_returns_is_excused_only_by_its_quirk(tmp_path, field, value, quirk):
+    job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "@daily", "createdBy": "me"}
+    with mock() as url:
+        call(url, "POST", "jobs", [job])
+        path = "executions" if field == "uniqueId" else "jobs"
+        page = call(url, "GET", path)
+    page[path][0][field] = value
+    (tmp_path / "traffic.har").write_text(json.dumps({"log": {"entries": [entry(f"/{path}", page)]}}))
+    (tmp_path / "profile.json").write_text(json.dumps({"profile": "server", "quirks": {quirk: False}}))
+    options = [[], SERVER, ["--profile-file", tmp_path / "profile.json"]]
+    assert [run("contract", "--har", tmp_path / "traffic.har", *each).returncode for each in options] == [1, 0, 1]
+
+
+def test_a_baseline_that_accepts_one_field_of_a_list_accepts_no_other(tmp_path):
+    def check(blank, *options):
+        def respond(request):
+            response = request.send(url)
+            if (request.method, request.path, response.status) != ("GET", "/executors", 200):
+                return response
+            listed = [{**row, **{name: blank[name] for name in blank if name in row}} for row in response.data["executors"] or []]
+            return envelope(200, {**response.data, "executors": listed})
+
+        with gateway(respond) as front:
+            baseline = ["--baseline", tmp_path / "baseline.json", *options]
+            return run("contract", "--base-url", front.url, *KEY, "--only", "executors", *baseline).returncode
+
+    with mock(no_admin=True) as url:
+        assert [check({"tags": []}, "--write-baseline"), check({"tags": []})] == [0, 0]
+        assert check({"tags": [], "webhookUrl": ""}) == 1
 
 
 def test_absent_deprecated_paths_and_head_are_known_deviations_of_recorded_traffic(tmp_path):

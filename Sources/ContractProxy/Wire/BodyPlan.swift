@@ -9,7 +9,9 @@ enum BodyPlan: Equatable {
     case pass(reason: String)
 
     /// Buffers a body if it is JSON, its content coding is supported, and its declared length is within the limit.
-    init(_ headers: HTTPHeaders, limitBytes: Int) {
+    ///
+    /// - Parameter isAnyTypeRead: Whether a body that is not JSON is buffered too.
+    private init(_ headers: HTTPHeaders, limitBytes: Int, isAnyTypeRead: Bool = false) {
         let codings = ContentCoding.names(in: headers)
         let length = headers.first(name: "Content-Length").flatMap { Int($0) }
         let hasBody = length.map { $0 > 0 } ?? true
@@ -19,6 +21,8 @@ enum BodyPlan: Equatable {
             self = .pass(reason: "compressed with \(codings.joined(separator: ", "))")
         } else if let length, length > limitBytes {
             self = .pass(reason: Self.tooLong(limitBytes))
+        } else if isAnyTypeRead {
+            self = .hold
         } else if let type = headers.first(name: "Content-Type") {
             let name = MediaTypeName(type)
             self = name.isJSON ? .hold : .pass(reason: name.subtype.isEmpty ? "no media type" : "\(name)")
@@ -33,6 +37,11 @@ enum BodyPlan: Equatable {
     static func ofRequest(_ head: HTTPRequestHead, limitBytes: Int) -> BodyPlan {
         let isFramed = head.headers.contains(name: "Content-Length") || HeaderRules.isChunked(head.headers)
         return isFramed ? BodyPlan(head.headers, limitBytes: limitBytes) : .hold
+    }
+
+    /// Only its body tells the router's own 404 or 405, which is plain text, from a gateway's.
+    static func ofResponse(_ head: HTTPResponseHead, limitBytes: Int) -> BodyPlan {
+        BodyPlan(head.headers, limitBytes: limitBytes, isAnyTypeRead: [404, 405].contains(head.status.code))
     }
 
     static func tooLong(_ limitBytes: Int) -> String { "longer than \(limitBytes) bytes" }

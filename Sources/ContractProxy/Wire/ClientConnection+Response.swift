@@ -42,7 +42,7 @@ extension ClientConnection {
         }
         let mayHaveBody = HeaderRules.mayHaveBody(head.status, exchange.head.method)
         let plan =
-            mayHaveBody ? BodyPlan(head.headers, limitBytes: services.options.heldBodyLimitBytes) : BodyPlan.hold
+            mayHaveBody ? BodyPlan.ofResponse(head, limitBytes: services.options.heldBodyLimitBytes) : BodyPlan.hold
         switch plan {
         case .hold: stage = .holding(head, ByteBuffer())
         case .pass(let reason):

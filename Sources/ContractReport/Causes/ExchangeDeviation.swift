@@ -9,6 +9,9 @@ enum ExchangeDeviation: Int, CaseIterable {
     case doubleBody = 54
     case nullBreaksOff = 57
     case negativeLimitBreaksOff = 65
+    case deletedJobsReadable = 69
+    case negativeRetriesAccepted = 117
+    case outcomesHaveNoIdentity = 124
     /// The mock does not imitate these two, so they are no quirks and follow the profile.
     case noDeprecatedPaths = 133
     case noHead = 134
@@ -21,6 +24,9 @@ enum ExchangeDeviation: Int, CaseIterable {
         case .doubleBody: ("double-body", "an empty request body gets a response with two JSON documents")
         case .nullBreaksOff: ("null-breaks-off", "a request body of null closes the connection")
         case .negativeLimitBreaksOff: ("negative-limit-breaks-off", "a negative limit closes the connection")
+        case .deletedJobsReadable: ("deleted-jobs-readable", "the job of a deleted project has the status deleted")
+        case .negativeRetriesAccepted: ("negative-retries-accepted", "a job has a negative retryMax")
+        case .outcomesHaveNoIdentity: ("outcomes-have-no-identity", "a run's outcome is logged without a uniqueId")
         }
     }
 
@@ -45,6 +51,11 @@ enum ExchangeDeviation: Int, CaseIterable {
         case .negativeLimitBreaksOff:
             let limit = exchange.query.first { $0.name == "limit" }.flatMap { Int64($0.value) } ?? 0
             return isClosed && operation == "listExecutions" && limit < 0
+        case .deletedJobsReadable:
+            return finding.cause.id == Cause.statusOfJob
+                && finding.violations.allSatisfy { $0.found == #"string "deleted""# }
+        case .negativeRetriesAccepted: return finding.cause.id == "Job/minimum of retryMax"
+        case .outcomesHaveNoIdentity: return finding.cause.id == Cause.emptyUniqueID
         }
     }
 
@@ -75,6 +86,11 @@ enum ExchangeDeviation: Int, CaseIterable {
         guard let object = (try? JSON.parse(Array(bytes)))?.objectValue else { return false }
         return object["success"]?.boolValue != nil && object.members.contains { $0.key == "data" }
     }
+}
+
+extension Cause {
+    package static let statusOfJob = "Job/enum of status"
+    package static let emptyUniqueID = "Execution/minLength of uniqueId"
 }
 
 extension KnownDeviation {

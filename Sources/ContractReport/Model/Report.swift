@@ -57,8 +57,8 @@ package struct Report: Sendable {
     package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.
     package var notes: [String] = []
-    /// Why a run of the contract suite has not checked that jobs run. The verdict says so.
-    package var whyRunsAreUnchecked: String?
+    /// What the verdict says after its result, such as the harm that a run of the contract suite has done.
+    package var verdictRemarks: [String] = []
     /// Whether the run was interrupted, in which case a lack of findings does not mean that it passed.
     package var isInterrupted = false
     private var couldNotRun = false

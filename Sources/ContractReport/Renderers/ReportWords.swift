@@ -21,10 +21,7 @@ struct ReportWords {
         return report.isInterrupted ? interrupted : passed
     }
 
-    var verdictReason: String {
-        guard let reason = report.whyRunsAreUnchecked, !report.isInterrupted else { return result }
-        return "\(result); not checked: whether jobs run (\(PlainText.oneLine(reason)))"
-    }
+    var verdictReason: String { ([result] + report.verdictRemarks.map(PlainText.oneLine)).joined(separator: "; ") }
 
     private var result: String {
         let counts = report.counts

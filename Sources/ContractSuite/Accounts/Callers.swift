@@ -32,7 +32,7 @@ struct Callers: Sendable {
     /// A caller in a second account of the suite's own, or nil if the suite cannot create accounts.
     let other: Caller?
     /// A client with admin rights, or nil if the user has none.
-    let admin: Scheduler0?
+    var admin: Scheduler0?
     /// The operator's login; nil without one.
     let login: (username: String, password: String)?
     /// Credentials of the home account with one scope each.
@@ -56,12 +56,15 @@ enum SkipReason {
     static let missingRoute = "needs a route that the server does not have"
     static let systemProject =
         "would leave a project in the System account, where none can be deleted: give another --account-id"
+    static let systemRows =
+        "the System account cannot archive a credential or delete a project: give another --account-id"
     static let spendsExecutions = "uses executions of your account: allow that with --run-jobs"
     static let changesUsersAccount = "could change the log or the AI settings of your account"
     static let limitedToAccount = "changes the cluster, and --account-id limits the run to one account"
     static let endsNode = "would end the node before the clean-up if it were accepted: runs only against this mock"
     static let stalledTask = "needs an async task, and an earlier one has not ended"
     static let stalledLog = "needs the execution log, which an earlier check has waited for in vain"
+    static let creationDiffers = "the creation of such a row does not follow this rule either"
     static let cached = "needs to see a change, and a cache serves the reads"
     static let deprecatedPath = "the server does not have this deprecated path, which is optional"
     static let noCredit = "the account's AI credit is exhausted"

@@ -83,7 +83,8 @@ extension Probe {
                 }
             }
             return Result(.inconclusive, "not seen in three tasks, but it depends on timing")
-        },
+        }
+        .explains(row: 28, "a task that ends during its GET must be read again", [.init("*", .value("task"))]),
     ]
 
     static let jobUpdates: [Probe] = [

@@ -12,6 +12,8 @@ extension Suite {
         let session = session(progress)
         var calibration = try await session.run { server, client async throws(CouldNotRun) in
             let callers = try await Self.probingCallers(session, client, isAdmin: server.isAdmin(client))
+            try await session.catchUpWithQueue(callers)
+            if let reason = session.recorder.report.outage { throw CouldNotRun("\(client.baseURL): \(reason)") }
             var calibration = await session.probe(Probe.all, callers, stopsAtOutage: true, progress: progress)
             for account in callers.accounts?.made ?? [] {
                 calibration.notes.append(

@@ -5,6 +5,15 @@ final class Cleanup: Sendable {
     typealias Step = @Sendable () async throws -> Void
 
     private let steps = Mutex<[(remains: String, undo: Step)]>([])
+    private let risk = Mutex<(begin: ContinuousClock.Instant, remains: String)?>(nil)
+
+    /// Names what can stay on the server if the scenario is stopped after `begin`. A later call replaces this one.
+    func addIfStopped(after begin: ContinuousClock.Instant, _ remains: String) {
+        risk.withLock { $0 = (begin, remains) }
+    }
+
+    /// What can stay on the server because the scenario is stopped now.
+    var remainsOfStop: [String] { risk.withLock { $0.map { .now > $0.begin ? [$0.remains] : [] } ?? [] } }
 
     /// - Parameter remains: What stays on the server if the step fails.
     func add(_ remains: String, _ step: @escaping Step) { steps.withLock { $0.append((remains, step)) } }

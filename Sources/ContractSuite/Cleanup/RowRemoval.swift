@@ -64,13 +64,22 @@ struct RowRemoval: Sendable {
         }
     }
 
-    /// Finds the rows that the server has created twice, and the jobs that have outlived their project.
+    /// Finds the rows that the server has created twice, the jobs that have outlived their project, and the rows of
+    /// runs that were killed. The last are deleted in the suite's own accounts, and named in the user's.
     private func findUnnamedRows() async {
         for (collection, headers) in recorder.state.withLock({ $0.created.usedLists }) {
-            let listed = await reader(in: headers["X-Account-ID"]).list(collection) {
-                !$0.contains(where: rowGuard.isMarked)
+            let account = headers["X-Account-ID"]
+            let listed = await reader(in: account).list(collection) { !$0.contains(where: RowGuard.isOfAnyRun) } ?? []
+            var ids = unknownIDs(in: listed, of: collection)
+            let earlier = listed.filter { RowGuard.isOfAnyRun($0) && !rowGuard.isMarked($0) }.compactMap(CreatedRows.id)
+            if rowGuard.isSuitesAccount(account) {
+                ids += earlier
+            } else if !earlier.isEmpty {
+                let list = earlier.sorted().map { String($0) }.joined(separator: ", ")
+                let place = account.map { " in account \($0)" } ?? ""
+                recorder.state.withLock { $0.notUndone.append("\(collection) \(list)\(place), from an earlier run") }
             }
-            for id in unknownIDs(in: listed ?? [], of: collection) {
+            for id in ids {
                 recorder.state.withLock { $0.created.add(collection, id: id, isCertain: true, headers: headers) }
             }
         }

@@ -18,8 +18,3 @@ struct Mismatch: Error {
         return expectation
     }
 }
-
-/// The fields that differ in a check's last comparison. Each is a cause of its own in a baseline.
-struct ChangedFields: Error {
-    let mismatches: [Mismatch]
-}

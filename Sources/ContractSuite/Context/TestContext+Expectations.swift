@@ -28,19 +28,30 @@ extension TestContext {
             formerFound: ValueText.former(found))
     }
 
-    /// Expects `found` to have every field of `row`. This must be the last expectation of its check.
+    /// Compares one field of a row. The check goes on after a mismatch, so that a baseline that accepts it hides no
+    /// other field.
+    func expectField<Value: Equatable>(_ found: Value, _ expected: Value, _ name: String) {
+        do { try expectEqual(found, expected, name) } catch { note(error) }
+    }
+
+    /// Expects `found` to have every field of `row`. The check goes on after a mismatch.
     func compare(
         _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
-    ) throws(ChangedFields) {
+    ) {
         let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }
-        guard !changed.isEmpty else { return }
         let names = changed.joined(separator: ", ")
-        throw ChangedFields(
-            mismatches: changed.map {
+        for field in changed {
+            note(
                 Mismatch(
-                    expected: "\(expected) (\($0))", found: "that \(names) changed", about: .value(names),
-                    source: source, formerExpected: expected)
-            })
+                    expected: "\(expected) (\(field))", found: "that \(names) changed", about: .value(names),
+                    source: source, formerExpected: expected))
+        }
+    }
+
+    private func note(_ mismatch: Mismatch) {
+        var mismatch = mismatch
+        mismatch.source = mismatch.source ?? recorder.last
+        recorder.state.withLock { [mismatch] in $0.seen.changedFields.append(mismatch) }
     }
 
     /// Whether two dates can be readings of a server's clock during one request or task.

@@ -15,6 +15,10 @@ struct TestContext: Sendable {
     let options: SuiteOptions
     let progress: @Sendable (Check) -> Void
     let random: Mutexed<SeededGenerator>
+    /// Whether the clients' exchanges are validated and reported.
+    var isRecorded = true
+    /// Is called after a check has failed, and may give it a finding that names the real cause.
+    var explainFailure: (@Sendable () async -> Void)?
 
     var document: OpenAPIDocument { recorder.document }
     var author: String { recorder.author }
@@ -31,7 +35,7 @@ struct TestContext: Sendable {
 
     /// Runs one check, which fails if `body` throws or any of its responses violates the OpenAPI document.
     ///
-    /// - Returns: The result of `body`, or nil if it threw or could not run against this server.
+    /// - Returns: The result of `body`, or nil if an expectation failed or it could not run against this server.
     @discardableResult
     func check<Value: Sendable>(
         _ name: String, _ operationID: String? = nil, _ body: () async throws -> Value
@@ -44,7 +48,9 @@ struct TestContext: Sendable {
         var failure: (any Error)?
         do { value = try await body() } catch { failure = error }
         if failure != nil, Task.isCancelled { throw Stop() }
-        let seen = recorder.endCheck()
+        let (changed, isSkipped) = recorder.state.withLock { ($0.seen.changedFields, $0.seen.skipReason != nil) }
+        if failure != nil || !changed.isEmpty, !isSkipped { await explainFailure?() }
+        var seen = recorder.endCheck()
         if skipsAbsentDeprecatedPath(operationID) { return nil }
         if let reason = seen.skipReason ?? (failure == nil ? nil : seen.exhaustion) {
             let check = Check(
@@ -59,13 +65,15 @@ struct TestContext: Sendable {
         var check = Check(
             name: name, scenario: scenario, operationID: operationID, outcome: .passed,
             durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1))
-        check.progress = failure == nil || failure is ChangedFields ? .complete : .stopped
-        let findings = failure.map { Self.findings(seen, after: $0, in: check, recorder) } ?? seen.findings
+        check.progress = failure == nil ? .complete : .stopped
+        for error in changed as [any Error] + [failure].compactMap(\.self) {
+            seen.findings = Self.findings(seen, after: error, in: check, recorder)
+        }
         // The wording of a gateway's page says nothing about the server.
-        check = recorder.add(check, (seen.suspect == nil ? seen.warnings : []) + findings)
+        check = recorder.add(check, (seen.suspect == nil ? seen.warnings : []) + seen.findings)
         progress(check)
         if check.outcome == .failed, options.failsFast { throw Stop() }
-        return value
+        return changed.isEmpty ? value : nil
     }
 
     func skip(_ name: String, _ operationID: String? = nil, because reason: String) {
@@ -94,11 +102,6 @@ struct TestContext: Sendable {
         var findings = seen.findings
         if seen.obstacle != nil || findings.contains(where: { $0.fault != nil }) { return findings }
         if let suspect = seen.suspect { return findings + [suspect] }
-        if let changed = error as? ChangedFields {
-            return changed.mismatches.reduce(into: seen) { seen, mismatch in
-                seen.findings = Self.findings(seen, after: mismatch, in: check, recorder)
-            }.findings
-        }
         let expectation: Finding.Expectation =
             switch error {
             case let mismatch as Mismatch: mismatch.expectation

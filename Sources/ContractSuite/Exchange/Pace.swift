@@ -16,6 +16,7 @@ struct Pace: Sendable {
 
     /// The run ends after this many consecutive requests without a response.
     private static let unansweredLimit = 5
+    static let silence = "the server stopped responding"
     /// The run ends if requests keep being rejected for this long without `Retry-After`.
     private static let timeout = Duration.seconds(8)
     /// The longest to wait for one request, however often the server sends `Retry-After`.
@@ -49,7 +50,7 @@ struct Pace: Sendable {
         switch fault {
         case .noAnswer:
             unanswered += 1
-            return unanswered < Self.unansweredLimit ? .take : .stop("the server stopped responding")
+            return unanswered < Self.unansweredLimit ? .take : .stop(Self.silence)
         case .rateLimit(let status): return refused(status, retryAfter, isUndone: true, now)
         // A 503 means that the gateway did not forward the request. After a 502 or 504, a write may have taken effect.
         case .lostServer(let status): return refused(status, retryAfter, isUndone: isRead || status == 503, now)

@@ -18,7 +18,7 @@ extension Recorder {
         _ request: TransportRequest, timeout: Duration, isDocumented: Bool
     ) async throws(TransportError) -> TransportResponse {
         let operationID = operationID(of: request)
-        if let reason = state.withLock({ $0.withheld[operationID ?? ""] }) {
+        if let reason = whyWithheld(request) {
             state.withLock { $0.seen.skipReason = reason }
             throw .unreachable(reason)
         }
@@ -80,6 +80,7 @@ extension Recorder {
                 state.withLock { state in
                     state.created.note(request, received, operationID, mark: runMark)
                     state.credentials.note(request, received, operationID)
+                    state.aftermath.note(operationID, status: received?.status)
                     if operationID == "restoreDatabase", !(400..<500).contains(received?.status ?? 0) {
                         state.guarded.noteRestore()
                     }
@@ -93,6 +94,12 @@ extension Recorder {
         response.body = added.masked(body: response.body, status: response.status)
         received = response
         return response
+    }
+
+    /// Why the request must not be sent, or nil if it may.
+    func whyWithheld(_ request: TransportRequest) -> String? {
+        let operationID = operationID(of: request) ?? ""
+        return state.withLock { $0.withheld[operationID] }
     }
 
     private func operationID(of request: TransportRequest) -> String? {

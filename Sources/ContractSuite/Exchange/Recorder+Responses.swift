@@ -29,6 +29,9 @@ extension Recorder {
                 state.seen.skipReason = "the server does not allow HEAD, which is optional"
                 return
             }
+            if Self.isRefusedInSystemAccount(exchange, checked.operation?.id, json) {
+                state.seen.skipReason = SkipReason.systemRows
+            }
             state.seen.exhaustion = state.seen.exhaustion ?? Self.exhaustion(exchange.status, json)
             if let operation = checked.operation, let status = exchange.status {
                 state.report.coverage.record(operationID: operation.id, status: status, body: json)
@@ -53,6 +56,15 @@ extension Recorder {
                     Finding(operationID: checked.operation?.id, exchange: exchange, expectation: expectation))
             }
         }
+    }
+
+    /// Read in source: server-behaviour 4.2, 4.3.
+    private static func isRefusedInSystemAccount(_ exchange: RecordedExchange, _ operationID: String?, _ json: JSON?)
+        -> Bool
+    {
+        exchange.status == 400 && exchange.requestHeaders["X-Account-ID"] == "1"
+            && ["archiveCredential", "deleteProject"].contains(operationID)
+            && json?["data"]?.text.localizedLowercaseContains("system") == true
     }
 
     private static func exhaustion(_ status: Int?, _ json: JSON?) -> String? {

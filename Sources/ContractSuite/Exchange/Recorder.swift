@@ -19,6 +19,8 @@ final class Recorder: Transport {
         var findings: [Finding] = []
         /// The messages that are worded differently. They do not end the check.
         var warnings: [Finding] = []
+        /// The fields of rows that have another value than expected. They do not end the check either.
+        var changedFields: [Mismatch] = []
         /// What has kept the check from going on. It is one of `findings`, and explains the check's error.
         var obstacle: (finding: Finding, message: String)?
         /// A gateway's interference, which may explain a failed check even if the response was valid.
@@ -57,6 +59,7 @@ final class Recorder: Transport {
         var credentials = IssuedCredentials()
         /// Other changes that could not be undone.
         var notUndone: [String] = []
+        var aftermath = Aftermath()
         var routes = MissingRoutes()
         var availability = Availability()
         /// Operations that must not be sent, each with the reason.
@@ -132,15 +135,26 @@ final class Recorder: Transport {
     /// Reports the current check as skipped, for one that returns before its assertions.
     func skipCheck(because reason: String) { state.withLock { $0.seen.skipReason = reason } }
 
+    /// A violation in the latest exchange. A report has one finding for each `cause`, however many checks meet it.
+    func finding(cause: String, _ message: String, advice: String) -> Finding {
+        var finding = Finding(.response, cause: cause, message: message, advice: advice, severity: .violation)
+        finding.exchange = last?.exchange
+        finding.operationID = last?.operationID
+        return finding
+    }
+
+    /// Gives the current check a finding that does not end it.
+    func addToCheck(_ finding: Finding) { state.withLock { $0.seen.findings.append(finding) } }
+
+    /// Forgets the current check's findings of one cause, which is the subject of another check.
+    func ignore(cause: String) { state.withLock { $0.seen.findings.removeAll { $0.cause.id == cause } } }
+
     /// Gives the current check a finding about the latest exchange, and returns the error with which to end the check.
-    /// A report has one finding for each `cause`, however many checks it ends.
     func obstruct(cause: String, _ message: String, advice: String, expectation: Finding.Expectation? = nil)
         -> TransportError
     {
-        var finding = Finding(.response, cause: cause, message: message, advice: advice, severity: .violation)
+        var finding = finding(cause: cause, message, advice: advice)
         finding.expectation = expectation
-        finding.exchange = last?.exchange
-        finding.operationID = last?.operationID
         state.withLock { state in
             state.seen.findings.append(finding)
             state.seen.obstacle = (finding, message)

@@ -9,7 +9,7 @@ package enum FormerTitles {
         return check
     }
 
-    /// Maps a check to those that had its expectations until 0.5.0, and that still exist without them.
+    /// Maps a check to those that had its expectations in an earlier release, and that still exist without them.
     private static let origins: [String: [String]] = [
         "projects: a project keeps its createdBy": ["a project can be read back", "it can be read back"],
         "projects: an update records who made it and when": [
@@ -17,6 +17,13 @@ package enum FormerTitles {
         ],
         "ai-settings: the old path returns the same settings": [
             "an update keeps omitted keys, and clears omitted models and the region"
+        ],
+        // 0.6.0 skipped the operations on all features, which the real server treats like those on one.
+        "path-ids: addAllFeaturesToAccount returns 404 for an unknown id": [
+            "addFeatureToAccount returns 404 for an unknown id"
+        ],
+        "path-ids: removeAllFeaturesFromAccount returns 404 for an unknown id": [
+            "removeFeatureFromAccount returns 404 for an unknown id"
         ],
         "prompts: the old path classifies alike": ["a request is allowed, a question is not"],
         "backups: the progress shows a finished backup": [

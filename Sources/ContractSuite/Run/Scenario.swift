@@ -19,6 +19,9 @@ struct Scenario: Sendable {
         self.run = run
         self.finale = finale
     }
+
+    /// This scenario under a ``QuotaWatch``.
+    var runningJobs: Scenario { Scenario(name, summary, QuotaWatch.watching(run), finale: finale) }
 }
 
 /// Thrown to end the run early: after an interrupt, when the server is lost, or at the first failure with `failsFast`.

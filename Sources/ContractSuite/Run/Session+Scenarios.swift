@@ -5,14 +5,17 @@ import WireJSON
 
 extension Session {
     /// Runs the scenarios, the clean-up and the scenarios' finales, and returns whether it has reached the end.
-    func run(_ scenarios: [Scenario], _ callers: Callers) async -> Bool {
+    func run(_ scenarios: [Scenario], _ callers: Callers) async throws(CouldNotRun) -> Bool {
         var quirks = ExpectedQuirks(options)
         defer { recorder.change { [quirks] in $0.notes += quirks.notes(on: $0) } }
         // The probes wait for tasks and the log, so a cache must be known before them.
         let probedBefore = scenarios.firstIndex { $0.name != FreshnessScenario.scenario.name }
         for (index, scenario) in scenarios.enumerated() {
             options.announce("scenario \(index + 1) of \(scenarios.count): \(scenario.name)")
-            if index == probedBefore { await quirks.verify(for: scenarios, self, callers) }
+            if index == probedBefore {
+                if scenarios.contains(where: Scenarios.createsJobs) { try await catchUpWithQueue(callers) }
+                await quirks.verify(for: scenarios, self, callers)
+            }
             guard await run(scenario.run, of: scenario, callers) else {
                 skip(scenarios[index...], because: "the run ended early")
                 return false
@@ -28,7 +31,11 @@ extension Session {
 
     private func run(_ checks: Scenario.Checks, of scenario: Scenario, _ callers: Callers) async -> Bool {
         let before = faultCount
-        let isComplete = await runScenario(scenario.name, callers) { (try? await checks($0)) != nil }
+        let isComplete = await runScenario(scenario.name, callers) { test in
+            let isComplete = (try? await checks(test)) != nil
+            if !isComplete { recorder.state.withLock { $0.notUndone += test.cleanup.remainsOfStop } }
+            return isComplete
+        }
         let isWatched = recorder.end == nil && !Task.isCancelled && !recorder.permissions.hasCleanedUp
         if isWatched, faultCount > before, let reason = await outage(callers) {
             recorder.state.withLock { $0.end = $0.end ?? reason }
@@ -66,7 +73,7 @@ extension Session {
             isGateway = recorder.last.flatMap { GatewayFault($0.exchange) } == .ownPage(status: 200)
             if (200..<300).contains(status ?? 0) && !isGateway || Task.isCancelled { return nil }
         }
-        guard let status else { return "the server stopped responding" }
+        guard let status else { return Pace.silence }
         return "\(isGateway ? "a gateway" : "the server") now returns \(status) for a request that worked at the start"
     }
 }

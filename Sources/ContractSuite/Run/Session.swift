@@ -22,7 +22,7 @@ struct Session: Sendable {
             return value
         } catch {
             await cleanUp()
-            throw CouldNotRun(([error.description] + leftovers).joined(separator: "; "))
+            throw CouldNotRun(([error.description] + aftermath + leftovers).joined(separator: "; "))
         }
     }
 
@@ -54,6 +54,11 @@ struct Session: Sendable {
             let check = Check(name: "all remaining checks", scenario: scenario.name, outcome: .skipped(reason: reason))
             progress(recorder.add(check, []))
         }
+    }
+
+    /// What the run has done to the server, for the verdict.
+    var aftermath: [String] {
+        recorder.state.withLock { $0.aftermath.remarks(end: $0.end, isMock: $0.permissions.isMock) }
     }
 
     /// What could not be removed, one line for each kind.

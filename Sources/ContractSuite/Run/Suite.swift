@@ -45,7 +45,7 @@ package struct Suite: Sendable {
             try await runScenarios(scenarios, session, server, client)
         }
         let took = (ContinuousClock.now - started) / .milliseconds(1)
-        let leftovers = session.leftovers
+        let (leftovers, aftermath) = (session.leftovers, session.aftermath)
         let (left, routes, availability) = recorder.state.withLock {
             ($0.created.rows.count, $0.routes, $0.availability)
         }
@@ -70,7 +70,10 @@ package struct Suite: Sendable {
             report.isWhole = isWhole
             report.outage = report.outage ?? availability.outage(given: report.coverage)
             if report.outage == nil { report.noteWhatIsGone() }
-            report.whyRunsAreUnchecked = RunScenario.whyUnchecked(in: report)
+            report.verdictRemarks = aftermath
+            if !report.isInterrupted, let reason = RunScenario.whyUnchecked(in: report) {
+                report.verdictRemarks.append("not checked: whether jobs run (\(reason))")
+            }
         }
         if let reasons = Self.whyNothingWasChecked(in: recorder.report) {
             throw CouldNotRun((["nothing was checked"] + reasons + leftovers).joined(separator: "; "))
@@ -115,7 +118,7 @@ package struct Suite: Sendable {
             session.skip(scenarios, because: "the run ended early")
             return false
         }
-        let isWhole = await session.run(scenarios, callers) && options.isWhole
+        let isWhole = try await session.run(scenarios, callers) && options.isWhole
         try conclude(session.recorder, callers, isWhole: isWhole)
         return isWhole
     }

@@ -34,6 +34,10 @@ package struct SuiteOptions: Sendable {
     package var mayHarm = false
     /// Is called before each scenario, with a line such as `scenario 3 of 39: routing`.
     package var announce: @Sendable (String) -> Void = { _ in }
+    /// Is called with a line that the user must see at once, such as the reason for a long wait.
+    package var inform: @Sendable (String) -> Void = { _ in }
+    /// Whether the server may have `running-jobs-are-requeued`, from which ``QueueLead`` protects it.
+    package var guardsRestartedNode = true
     /// The longest to wait for a server that keeps rejecting a request with `Retry-After`.
     package var maximumWait = Duration.seconds(15)
     package var userAgent = "scheduler0-mock"

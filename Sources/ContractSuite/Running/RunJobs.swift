@@ -14,11 +14,13 @@ enum RunJobs: CaseIterable, Sendable {
     case witness
 
     static let witnessSecond: Int64 = 4
+    /// When the jobs that run most often end.
+    static let lastSecond: Int64 = 32
     static let intervalSeconds: Int64 = 3
     static let maximumRuns = allCases.map(\.maximumRuns).reduce(0, +)
 
     /// A busy server skips the runs that it has missed. These seconds give it further chances for few executions.
-    private static let thinningOut: [Int64] = [0, 1, 2, 4, 8, 16, 32]
+    private static let thinningOut: [Int64] = [0, 1, 2, 4, 8, 16, lastSecond]
 
     /// The runs on a correct server if every change comes too late, with the one that the real server adds after an
     /// `endDate` that lies between two runs.
@@ -77,7 +79,7 @@ enum RunJobs: CaseIterable, Sendable {
         var often = timeline.job(executor, at: Self.thinningOut)
         switch self {
         case .deleted, .paused: return [twice]
-        case .updated, .resumed: return [timeline.job(executor, at: [0, 32])]
+        case .updated, .resumed: return [timeline.job(executor, at: [0, Self.lastSecond])]
         case .inDeletedProject:
             twice.projectID = doomedProject
             return [twice]

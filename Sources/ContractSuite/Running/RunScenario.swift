@@ -2,14 +2,14 @@ import CivilTime
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
-import Synchronization
-import WireJSON
 
 /// Checks in the execution log that jobs run when they should, and only then. A failed run counts as a run.
 struct RunScenario: Sendable {
     private let timeline: Timeline
     private let jobs: [RunJobs: [Job]]
     private let log: RunLog
+    /// Nil if the executions that the jobs use cannot be counted.
+    private let quota: Quota?
     private var test: TestContext { timeline.test }
 
     static let scenario = Scenario("runs", "jobs run when they are due, and only then") { test async throws(Stop) in
@@ -17,6 +17,7 @@ struct RunScenario: Sendable {
         try await runs?.checkWhatMustRun()
         try await runs?.checkWhatMustNotRun()
         try await runs?.checkSpecs()
+        try await runs?.checkEffects()
         try await runs?.checkIdentity()
     }
 
@@ -36,8 +37,10 @@ struct RunScenario: Sendable {
             ExecutorCreate(
                 name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadWebhook,
                 webhookMethod: "POST"))
+        var quota: Quota?
         let (timeline, jobs) = try await Timeline.begin(test) {
-            try await RunJobs.create(on: $0, executor: executor.id)
+            quota = await Quota.ifCountable(test)
+            return try await RunJobs.create(on: $0, executor: executor.id)
         }
         func isComplete(_ log: RunLog) -> Bool {
             jobs.allSatisfy { kind, jobs in jobs.allSatisfy { log.runCount(of: $0) >= kind.awaitedRuns } }
@@ -55,6 +58,7 @@ struct RunScenario: Sendable {
         self.timeline = timeline
         self.jobs = jobs
         self.log = log
+        self.quota = quota
     }
 
     private func checkWhatMustRun() async throws(Stop) {
@@ -149,20 +153,35 @@ struct RunScenario: Sendable {
         }
     }
 
+    private func checkEffects() async throws(Stop) {
+        func ran(_ kinds: RunJobs...) -> [Job] { kinds.flatMap { all($0) }.filter { log.runCount(of: $0) > 0 } }
+        let effects = RunEffects(timeline: timeline, jobs: ran(.oneTime, .cron, .interval, .zoned, .ending))
+        try await effects.checkEnd(of: ran(.oneTime, .batch), "a one-time job is inactive after its run")
+        try await effects.checkEnd(of: ran(.ending), "a recurring job is inactive after its endDate")
+        try await test.check("a job stays active until its endDate", "listJobs") {
+            let stopped = try await effects.stored(ran(.cron)).first { $0.status != .active }
+            guard .now < timeline.localTime(of: RunJobs.lastSecond - 2) else {
+                throw test.skipped(because: "the log was so slow that the job has ended")
+            }
+            try test.expect(stopped == nil, "status active between two runs", found: "job \(stopped?.id ?? 0) inactive")
+        }
+        try await effects.checkFields()
+        try await test.check("the log has a row for each planned run", "listExecutions") {
+            guard let job = ran(.cron).first else { throw test.skipped(because: "no such job has run") }
+            let log = try await test.pollLog({ try await RunLog(of: timeline) }, isEmpty: \.isEmpty) {
+                $0.plans(of: job).count > 1
+            }
+            let count = Set(log.plans(of: job).map(\.uniqueID)).subtracting([""]).count
+            guard count < 2 else { return }
+            throw log.mismatch("plans with different uniqueIds", found: "\(count) for job \(job.id)")
+        }
+        try await effects.checkUse(of: quota)
+    }
+
     private func checkIdentity() async throws(Stop) {
         try await test.check("a run is logged with a uniqueId", "listExecutions") {
-            // A missing field violates the schema.
-            guard
-                log.source?.json?["data"]?["executions"]?.arrayValue?.contains(where: { $0["uniqueId"] == "" }) == true
-            else { return }
-            // Up to 0.5.0 the schema had this rule, and baselines know it by that cause.
-            var finding = Finding(
-                .response, cause: "Execution/minLength of uniqueId", message: "a run is logged with an empty uniqueId",
-                severity: .violation)
-            finding.expectation = .init(expected: "a uniqueId", found: "", about: .value("uniqueId"))
-            finding.operationID = log.source?.operationID
-            finding.exchange = log.source?.exchange
-            test.recorder.state.withLock { [finding] in $0.seen.findings.append(finding) }
+            // The schema has this rule.
+            _ = try await test.client.listExecutions(.init(limit: 100, projectID: timeline.project))
         }
     }
 

@@ -53,6 +53,7 @@ struct Timeline: Sendable {
             let timeline = Timeline(
                 test: test, project: project, start: start, localStart: .now + .milliseconds((start - now).milliseconds)
             )
+            timeline.noteStart()
             do {
                 let jobs = try await setUp(timeline)
                 if try await datedProject(test).now < start { return (timeline, jobs) }
@@ -68,6 +69,16 @@ struct Timeline: Sendable {
             try await test.client.deleteProject(project, deletedBy: test.author)
         }
         throw test.skipped(because: "in \(attempts) attempts, the server had not stored the jobs before their start")
+    }
+
+    /// The real server stores a job again if its last call ends after its deletion, which a scenario that is stopped
+    /// does not wait for. Observed: observed 7 (J6).
+    private func noteStart() {
+        guard !test.permissions.isMock || test.options.profile == .server else { return }
+        let jobs =
+            "inactive jobs in account \(test.home.account), if they come back because they were deleted during a call "
+            + "(look for \(test.recorder.runMark) in createdBy)"
+        test.cleanup.addIfStopped(after: localTime(of: -1), jobs)
     }
 
     /// Reads the server's clock from a new row. A `Date` header may be a gateway's.
@@ -115,8 +126,8 @@ struct Timeline: Sendable {
     /// A job between two seconds of the timeline. Give it a spec that matches `first`, so that both profiles agree.
     func job(_ executor: Int64, spec: String? = nil, from first: Int64 = 0, to last: Int64 = length) -> JobCreate {
         JobCreate(
-            projectID: project, timezone: "UTC", executorID: executor, spec: spec, startDate: Timestamp(date(first)),
-            endDate: Timestamp(date(last)), createdBy: test.author)
+            projectID: project, timezone: "UTC", executorID: executor, spec: spec, data: "due",
+            startDate: Timestamp(date(first)), endDate: Timestamp(date(last)), createdBy: test.author)
     }
 
     /// Posts each batch, and only then waits for their tasks. The jobs have the start and the data that were sent.

@@ -53,17 +53,24 @@ enum WebhookJobs: String, CaseIterable, Sendable {
         request.webhookSecret = "the first secret"
         request.payloadAggregation = true
         let id = try await test.client.createExecutor(request).id
-        let common: JSONObject = [
-            "name": .string(request.name), "type": "webhook_url", "webhookMethod": .string(method),
-            "payloadAggregation": false, "modifiedBy": "changer",
-        ]
-        // The second update leaves the secret out, which must keep it.
-        for (field, value) in [("webhookSecret", secret(test) ?? ""), ("webhookUrl", inbox.url(of: self))] {
-            let body = JSONObject(common.members + [(field, .string(value))])
-            try test.expect(try await test.raw("PUT", "/executors/\(id)", .object(body)), status: 200)
-        }
-        test.recorder.ignoreReturnedRow()
+        try await update(id, [:], test)
         return id
+    }
+
+    /// Gives the executor `updated` its values. Its jobs exist by then, so a server that has copied the old ones fails.
+    private func correctExecutor(_ id: Int64, _ inbox: WebhookInbox, _ test: TestContext) async throws {
+        try await update(id, ["webhookMethod": .string(method), "webhookSecret": .string(secret(test) ?? "")], test)
+        // This update leaves the secret out, which must keep it.
+        try await update(id, ["webhookMethod": .string(method), "webhookUrl": .string(inbox.url(of: self))], test)
+    }
+
+    private func update(_ id: Int64, _ fields: JSONObject, _ test: TestContext) async throws {
+        let common: JSONObject = [
+            "name": .string(test.unique()), "type": "webhook_url", "payloadAggregation": false, "modifiedBy": "changer",
+        ]
+        let body = JSONObject(common.members + fields.members)
+        try test.expect(try await test.raw("PUT", "/executors/\(id)", .object(body)), status: 200)
+        test.recorder.ignoreReturnedRow()
     }
 
     /// The `retryMax` of each job. Two jobs that are alike tell a fault from a webhook that happens to come twice.
@@ -80,16 +87,20 @@ enum WebhookJobs: String, CaseIterable, Sendable {
     }
 
     /// Creates the jobs, and returns them as their webhooks should show them.
-    static func create(on timeline: Timeline, executors: [WebhookJobs: Int64]) async throws -> [WebhookJobs: [Job]] {
+    static func create(on timeline: Timeline, executors: [WebhookJobs: Int64], _ inbox: WebhookInbox) async throws
+        -> [WebhookJobs: [Job]]
+    {
         let batches = allCases.map { ($0, $0.requests(timeline, executor: executors[$0 == .moved ? .post : $0] ?? 0)) }
         var jobs = try await timeline.create(batches.filter { !$0.1.isEmpty })
+        try await updated.correctExecutor(executors[.updated] ?? 0, inbox, timeline.test)
         guard var moved = jobs[.moved]?.first else { return jobs }
         moved.executorID = executors[.moved]
         moved.data = "updated"
+        moved.retryMax = 1
         try await timeline.update(moved) { update in
             update.executorID = moved.executorID
             update.data = moved.data
-            update.retryMax = 1
+            update.retryMax = moved.retryMax
         }
         jobs[.moved] = [moved]
         return jobs
@@ -105,6 +116,8 @@ enum WebhookJobs: String, CaseIterable, Sendable {
                 default: timeline.job(executor, from: retryMax == 2 ? 2 : 0)
                 }
             job.retryMax = retryMax
+            // Not the default zone, but one without an offset.
+            if retryMax == 2 { job.timezone = "Atlantic/Reykjavik" }
             job.data = "{\"note\": \"<ü> & \(timeline.test.unique())\"}"
             // A long text that is not JSON, and that ends with white space.
             if self == .put { job.data = String(repeating: "it's \"é\" 🙂\n", count: 150) }

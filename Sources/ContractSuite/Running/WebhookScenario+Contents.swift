@@ -72,8 +72,10 @@ extension WebhookScenario {
         }
         let fields: [(name: String, value: (Job) -> JSON?)] = [
             ("data", { $0.data.map(JSON.string) }), ("projectId", { .int($0.projectID) }),
-            ("spec", { $0.spec.flatMap { $0.isEmpty ? nil : .string($0) } }), ("timezone", { .string($0.timezone) }),
+            ("spec", { $0.spec.flatMap { $0.isEmpty ? .none : .string($0) } }), ("timezone", { .string($0.timezone) }),
             ("executorId", { $0.executorID.map(JSON.int) }), ("accountId", { _ in .int(test.home.account) }),
+            ("retryMax", { $0.retryMax.flatMap { $0 == 0 ? .none : .int($0) } }),
+            ("createdBy", { $0.createdBy.map(JSON.string) }),
         ]
         for field in fields {
             try await checkEach("a webhook has its job's \(field.name)") { webhook in

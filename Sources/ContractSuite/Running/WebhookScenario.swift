@@ -13,6 +13,7 @@ struct WebhookScenario: Sendable {
     let timeline: Timeline
     private let created: [WebhookJobs: [Job]]
     let executors: [WebhookJobs: Int64]
+    private let quota: Quota?
     var test: TestContext { timeline.test }
 
     static let scenario = Scenario("webhooks", "what webhooks contain, and their retries (needs --webhook-listen)") {
@@ -32,6 +33,7 @@ struct WebhookScenario: Sendable {
         try await webhooks.checkBodies()
         try await webhooks.checkPreviousRuns()
         try await webhooks.checkLog()
+        try await webhooks.checkEffects()
         try await webhooks.checkInvocation()
     }
 
@@ -42,9 +44,12 @@ struct WebhookScenario: Sendable {
         for kind in WebhookJobs.allCases { executors[kind] = try await kind.createExecutor(inbox, test) }
         self.inbox = inbox
         self.executors = executors
+        var quota: Quota?
         (timeline, created) = try await Timeline.begin(test) {
-            try await WebhookJobs.create(on: $0, executors: executors)
+            quota = await Quota.ifCountable(test)
+            return try await WebhookJobs.create(on: $0, executors: executors, inbox)
         }
+        self.quota = quota
         let first = try await test.poll(deadline: timeline.deadline(after: 0)) {
             inbox.webhooks
         } until: {
@@ -155,6 +160,18 @@ struct WebhookScenario: Sendable {
                     found: "the states \(ValueText.of(log.attempts(of: job).map(\.state))) for job \(job.id)")
             }
         }
+    }
+
+    private func checkEffects() async throws(Stop) {
+        func called(_ kinds: WebhookJobs...) -> [Job] {
+            kinds.flatMap { jobs[$0] ?? [] }.filter { !webhooks(of: $0).isEmpty }
+        }
+        let effects = RunEffects(timeline: timeline, jobs: called(.post, .aggregating, .recurring))
+        try await effects.checkEnd(of: called(.post, .aggregating), "a one-time job is inactive after its success")
+        try await effects.checkEnd(
+            of: called(.failing).filter { $0.retryMax == 1 }, "a one-time job is inactive after its last retry")
+        try await effects.checkFields()
+        try await effects.checkUse(of: quota)
     }
 
     // MARK: - Helpers

@@ -30,7 +30,9 @@ struct RequestReach {
         if request.isRead { return .ownRows }
         if path.hasPrefix("/cluster/") { return await ofClusterWrite() }
         if path.hasSuffix("/rotate-secret") { return .cluster }
-        if await activatesFinishedJob() { return .beyondRepair }
+        if await activatesFinishedJob() || body?.arrayValue?.contains(where: isFatalReport) == true {
+            return .beyondRepair
+        }
         if recorder.target.staysInAccount, leavesAccount { return .cluster }
         if !isInSuitesAccount, let reach = await inUsersAccount() { return reach }
         return body?.isNull == true ? .handler : .ownRows
@@ -41,8 +43,7 @@ struct RequestReach {
     private var account: Int64? { reader.account.flatMap { Int64($0) } }
 
     private var isInSuitesAccount: Bool {
-        guard !recorder.target.staysInAccount, let account else { return false }
-        return memory.fields(of: RowID(collection: "accounts", id: account)) != nil
+        RowGuard(recorder: recorder, timeout: reader.timeout).isSuitesAccount(reader.account)
     }
 
     private var leavesAccount: Bool {
@@ -106,6 +107,16 @@ struct RequestReach {
             return false
         }
         return isOneTime(job) && !Self.startsInDecades(job)
+    }
+
+    /// With this row of a worker, the real server crashes at every start. Observed: observed 8 (C1).
+    private func isFatalReport(_ row: JSON) -> Bool {
+        guard row["state"] == 1 || row["state"] == 2, (row["executionVersion"]?.intValue ?? 0) > 0,
+            let job = row["jobId"]?.intValue.flatMap({ memory.fields(of: RowID(collection: "jobs", id: $0)) })
+        else { return false }
+        let hasNext = row["nextExecutionTime"]?.instant != nil
+        if row["state"] == 2, (job["retryMax"]?.intValue ?? 0) > 0 { return !hasNext }
+        return hasNext && job["spec"]?.stringValue?.isEmpty != false
     }
 
     private func ofClusterWrite() async -> Reach {

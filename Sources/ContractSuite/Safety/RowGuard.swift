@@ -136,7 +136,17 @@ struct RowGuard {
     /// Whether a row has the author or the name that any run gives its rows. The real server stores no author of a project.
     static func isOfAnyRun(author: String?, name: String?) -> Bool {
         if let author, !author.isEmpty { return author.hasPrefix(Recorder.anyAuthor) }
-        return name?.wholeMatch(of: /[a-z-]+-[0-9a-f]{11}-[0-9a-f]{1,8}/) != nil
+        return name?.wholeMatch(of: /(Über )?[a-z-]+-[0-9a-f]{11}-[0-9a-f]{1,8}/) != nil
+    }
+
+    static func isOfAnyRun(_ fields: JSON) -> Bool {
+        isOfAnyRun(author: fields["createdBy"]?.stringValue, name: fields["name"]?.stringValue)
+    }
+
+    /// Whether this value of `X-Account-ID` names an account that the suite has created, in this run or an earlier one.
+    func isSuitesAccount(_ account: String?) -> Bool {
+        guard !recorder.target.staysInAccount, let id = account.flatMap({ Int64($0) }) else { return false }
+        return recorder.state.withLock { $0.guarded.own[RowID(collection: "accounts", id: id)] != nil }
     }
 
     /// Whether a row has this run's mark in a field that the suite sets when it creates the row.
@@ -165,7 +175,7 @@ struct RowGuard {
         if isMarked(fields) { return true }
         let author = fields["createdBy"]?.stringValue ?? ""
         // A run that was killed leaves rows, which a later one may remove from the suite's own accounts.
-        if Self.isOfAnyRun(author: author, name: fields["name"]?.stringValue), !recorder.target.staysInAccount {
+        if Self.isOfAnyRun(fields), !recorder.target.staysInAccount {
             return await isInOwn("accounts", "accountId")
         }
         // Jobs and credentials have no name, so without `createdBy` they cannot carry the mark.

@@ -31,6 +31,12 @@ enum AISettingsScenario {
         guard let other = test.callers.other else { return }
         var elsewhere = test
         elsewhere.callers.home = other
+        try await test.check("the fallback models are stored in their order", "updateAISettings") {
+            let body: JSON = ["openai_api_key": "first", "active_models": UpdatedFields.models]
+            try test.expect(await elsewhere.raw("PUT", "/ai/settings", body), status: 200)
+            let stored = try test.expect(await elsewhere.raw("GET", "/ai/settings"), status: 200).data
+            try test.expectEqual(stored["active_models"], UpdatedFields.models, "active_models")
+        }
         try await UpdatedFields.aiSettings(elsewhere).check()
     }
 

@@ -18,8 +18,8 @@ enum AccountScenario {
         let name = SuiteAccounts.Purpose.balances.name
         try await test.check("an account can be read back", "getAccount") {
             let read = try await admin.getAccount(id)
-            try test.expectEqual(read.id, id, "id")
-            try test.expectEqual(read.name, name, "name")
+            test.expectField(read.id, id, "id")
+            test.expectField(read.name, name, "name")
             _ = try test.require(read.dateCreated, "dateCreated")
         }
         try await test.check("an account can be renamed", "updateAccount") {
@@ -41,6 +41,7 @@ enum AccountScenario {
         }
         try await executions(id, isNew, admin, test)
         try await tokens(id, isNew, admin, test)
+        try await otherValues(id, admin, test)
         guard isNew else { return }
         try await usage(id, admin, test)
     }
@@ -113,15 +114,42 @@ enum AccountScenario {
         }
     }
 
+    /// By now no value of the account is that of a new one, so that a reset shows.
+    private static func otherValues(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
+        func values() async throws -> JSON {
+            let (account, count) = try await (admin.getAccount(id), admin.getExecutionCount(id))
+            return [
+                "name": .string(account.name), "features": .array(account.features.map { .int($0.featureID) }),
+                "executionCount": .int(count.executionCount), "tokens": .int(count.tokens),
+            ]
+        }
+        let name = JSON.string(SuiteAccounts.Purpose.balances.name)
+        for (operation, method, path, body, changed) in [
+            ("addFeatureToAccount", "PUT", "/feature", ["featureId": 5], "features"),
+            ("increaseExecutionCount", "PUT", "/execution-count", ["count": 1], "executionCount"),
+            ("addAccountTokens", "PUT", "/tokens/add", ["amount": 1], "tokens"),
+            ("updateAccount", "PUT", "", ["name": name], "name"),
+            ("removeFeatureFromAccount", "DELETE", "/feature", ["featureId": 5], "features"),
+        ] as [(String, String, String, JSON, String)] {
+            try await test.check("\(operation) keeps the account's other values", operation) {
+                let before = try await values()
+                let response = try await test.raw(method, "/accounts/\(id)\(path)", body, as: .client(admin))
+                guard response.status < 300 else { throw test.skipped(because: "the request failed") }
+                test.compare(
+                    try await values(), before, "the other values to stay", response.source, except: [changed])
+            }
+        }
+    }
+
     private static func usage(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
         try await test.check("a new account has used no AI", "getAIUsage") {
             let usage = try await admin.getAIUsage(id)
             try test.expectEqual(usage.accountID, id, "accountId")
             for (name, use) in [("prompt", usage.prompt), ("classify", usage.classify)] {
                 let use = try test.require(use, name)
-                try test.expectEqual(use.used, 0, "\(name) used:")
-                try test.expectEqual(use.limit, 1000, "\(name) limit:")
-                try test.expectEqual(use.remaining, use.limit - use.used, "\(name) remaining:")
+                test.expectField(use.used, 0, "\(name) used:")
+                test.expectField(use.limit, 1000, "\(name) limit:")
+                test.expectField(use.remaining, use.limit - use.used, "\(name) remaining:")
             }
         }
     }

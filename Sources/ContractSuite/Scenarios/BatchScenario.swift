@@ -28,6 +28,9 @@ enum BatchScenario {
                 try test.expectEqual(await client.pullLocalExecutorJobs(fixture.executor).count, 101, "pulled jobs:")
             }
         }
+        try await test.check("the jobs of a batch do not get each other's values", "createJobs") {
+            try await expectOwnValues(test)
+        }
         for (title, jobs, word) in [
             ("no job", [], "0"), ("101 jobs", (0..<101).map { _ in fixture.job() }, "101"),
         ] {
@@ -69,5 +72,34 @@ enum BatchScenario {
             let newest = try await client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending)).items
             try test.expectEqual(newest.count { $0.projectID == fixture.project }, 0, "jobs of the project:")
         }
+    }
+
+    /// Creates two jobs that differ in every field. A value that is lost altogether is the subject of `jobs`.
+    private static func expectOwnValues(_ test: TestContext) async throws {
+        var asked: [JobCreate] = []
+        for (number, zone) in [(Int64(1), "Atlantic/Reykjavik"), (2, "Africa/Abidjan")] {
+            let fixture = try await JobFixture(test)
+            asked.append(
+                JobCreate(
+                    projectID: fixture.project, timezone: zone, executorID: fixture.executorID,
+                    spec: "0 0 0 \(number) 1 *", data: "job \(number)",
+                    startDate: Timestamp(text: "209\(number)-01-01T00:00:00Z"),
+                    endDate: Timestamp(text: "209\(number + 2)-01-01T00:00:00Z"), timezoneOffset: 60 * number,
+                    retryMax: number, status: number == 1 ? .inactive : .active, createdBy: "\(test.author) \(number)"))
+        }
+        var stored: [JSON] = []
+        for job in try await test.made(by: test.client, asked) {
+            stored.append(try test.expect(await test.raw("GET", "/jobs/\(job.id)"), status: 200).data)
+        }
+        try test.expectEqual(stored.count, 2, "jobs in the output:")
+        let fields = [
+            "projectId", "executorId", "spec", "data", "timezone", "startDate", "endDate", "timezoneOffset", "retryMax",
+            "status", "createdBy",
+        ]
+        let shared = fields.filter { name in
+            guard let value = stored[0][name], !value.isUnsetDate, value != 0, value != "" else { return false }
+            return value == stored[1][name]
+        }
+        for name in shared { test.expectField("the same in both", "different in the two jobs", name) }
     }
 }

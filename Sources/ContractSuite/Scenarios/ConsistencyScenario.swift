@@ -36,7 +36,7 @@ enum ConsistencyScenario {
 
     private static func credentials(_ test: TestContext) -> Kind {
         Kind(name: "Credential", update: ["modifiedBy": "changer"]) {
-            try await test.client.createCredential(CredentialCreate(createdBy: test.author, scopes: [.read])).id
+            try await test.client.createCredential(CredentialCreate(createdBy: test.author, scopes: [.write, .read])).id
         }
     }
 
@@ -93,12 +93,12 @@ enum ConsistencyScenario {
             let list = test.recorder.last
             let after = try await read(id)
             try test.expectEqual(after[change.key]?.text, change.value.text, "the updated \(change.key)")
-            try test.compare(try await read(other), otherBefore, "another row to stay unchanged", response.source)
+            test.compare(try await read(other), otherBefore, "another row to stay unchanged", response.source)
             return (before: before, response: response, after: after, row: row, list: list)
         }
         guard let result else { return }
         try await test.check("\(operation) keeps the fields it does not name", operation) {
-            try test.compare(
+            test.compare(
                 result.after, result.before, "a partial update to keep the other fields", result.response.source,
                 except: [change.key, "modifiedBy", "dateModified"])
         }
@@ -107,12 +107,19 @@ enum ConsistencyScenario {
             guard found != change.value.text else { return }
             throw Mismatch(expected: "the list to show an update", found: "\(change.key) \(found)", source: result.list)
         }
+        try await test.check("listed \(kind.collection) have the values of their rows", "list\(kind.name)s") {
+            guard let row = result.row, row[change.key] == change.value else {
+                throw test.skipped(because: "the list does not show the update")
+            }
+            // A field that the list leaves out is the subject of the schema, and of the row's own scenario.
+            test.compare(result.after, row, "the same value in the list and the row", result.list)
+        }
         try await test.check("\(operation) returns the updated row", operation) {
             let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
             // ``Ownership`` reports a response with the wrong ID.
             guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
             // The first update's response is compared, because it must not be the row as it was before.
-            try test.compare(
+            test.compare(
                 result.response.data, result.after, "the response to be the updated row", result.response.source,
                 except: ["dateModified"])
         }

@@ -31,18 +31,18 @@ enum CredentialScenario {
             if made.scopes != [.execute, .read] {
                 try test.expectEqual(made.scopes, [.read, .execute], "scopes in the order given:")
             }
-            try test.expectEqual(made.accountID, test.home.account, "the account")
-            try test.expectEqual(made.createdBy, test.author, "createdBy")
+            test.expectField(made.accountID, test.home.account, "the account")
+            test.expectField(made.createdBy, test.author, "createdBy")
             try expectLife(of: made, .days(90), "a life of 90 days in ms:", test)
             return made
         }
         guard let made else { return }
         try await test.check("a credential can be read back, without its secret", "getCredential") {
             let read = try await client.getCredential(made.id)
-            try test.expectEqual(read.apiKey, made.apiKey, "the key")
-            if Set(read.scopes) != Set(made.scopes) { try test.expectEqual(read.scopes, made.scopes, "the scopes") }
-            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
-            try test.expectEqual(read.expiresAt, made.expiresAt, "expiresAt")
+            test.expectField(read.apiKey, made.apiKey, "the key")
+            if Set(read.scopes) != Set(made.scopes) { test.expectField(read.scopes, made.scopes, "the scopes") }
+            test.expectField(read.dateCreated, made.dateCreated, "dateCreated")
+            test.expectField(read.expiresAt, made.expiresAt, "expiresAt")
             try test.expect(read.secret == nil, "no secret")
         }
         try await test.check("a new credential is listed, without its secret", "listCredentials") {
@@ -66,6 +66,12 @@ enum CredentialScenario {
             let back = try await client.updateCredential(made.id, .init(modifiedBy: "contract suite"))
             try test.expectEqual(back.archived, false, "archived")
             try test.expect(try await listed(made.id, test), "credential \(made.id) in the list")
+        }
+        try await test.check("an updated credential still authenticates, and has a dateModified", "updateCredential") {
+            let read = try await client.getCredential(made.id)
+            guard read.modifiedBy != nil, !read.archived else { throw test.skipped(because: "the update failed") }
+            _ = try await client.authenticated(by: .key(made.apiKey, secret: made.secret ?? "")).listProjects()
+            _ = try test.require(read.dateModified, "dateModified")
         }
         try await test.check("archiving a credential stores archivedBy", "archiveCredential") {
             try await client.archiveCredential(made.id, archivedBy: "archivist")

@@ -38,8 +38,8 @@ enum FeatureScenario {
             }
             let features = try await admin.getAccount(id).features
             try test.expectEqual(features.map(\.featureID), [5], "features")
-            try test.expectEqual(features.first?.feature, Feature.teamMembers.name, "the name of the feature")
-            try test.expectEqual(features.first?.accountID, id, "the account of the feature")
+            test.expectField(features.first?.feature, Feature.teamMembers.name, "the name of the feature")
+            test.expectField(features.first?.accountID, id, "the account of the feature")
         }
         try await test.check("a feature can be removed", "removeFeatureFromAccount") {
             try await admin.removeFeatureFromAccount(id, featureID: 5)
@@ -81,8 +81,20 @@ enum FeatureScenario {
             _ = try await admin.addFeatureToAccount(id, featureID: 6)
             _ = try await admin.addFeatureToAccount(id, featureID: 7)
             let usage = try await admin.getAIUsage(id)
-            try test.expectEqual(usage.classify?.limit, 100_000, "the classify limit")
-            try test.expectEqual(usage.prompt?.limit, 100_000, "the prompt limit")
+            test.expectField(usage.classify?.limit, 100_000, "the classify limit")
+            test.expectField(usage.prompt?.limit, 100_000, "the prompt limit")
+        }
+        try await test.check("removing features 6 and 7 lowers the AI limits again", "removeFeatureFromAccount") {
+            for feature: Int64 in [6, 7] { try await admin.removeFeatureFromAccount(id, featureID: feature) }
+            let usage = try await admin.getAIUsage(id)
+            test.expectField(usage.classify?.limit, 1_000, "the classify limit")
+            test.expectField(usage.prompt?.limit, 1_000, "the prompt limit")
+        }
+        try await test.check("adding all features brings the executions of feature 3", "addAllFeaturesToAccount") {
+            _ = try await admin.removeAllFeaturesFromAccount(id)
+            let before = try await admin.getExecutionCount(id).executionCount
+            _ = try await admin.addAllFeaturesToAccount(id)
+            try test.expectEqual(await admin.getExecutionCount(id).executionCount, before + 100_000, "executions")
         }
         try await test.check("feature 1 allows 15 retries", "createJobs") {
             let home = test.home.account

@@ -18,10 +18,10 @@ enum InvocationScenario {
         guard let made else { return }
         try await test.check("an unreachable target is a failed invocation with status 200", "testInvokeExecutor") {
             let result = try await client.testInvokeExecutor(made.id)
-            try test.expectEqual(result.test, true, "test")
-            try test.expectEqual(result.executorID, made.id, "executorId")
-            try test.expectEqual(result.executorType, .webhookURL, "executorType")
-            try test.expectEqual(result.success, false, "success")
+            test.expectField(result.test, true, "test")
+            test.expectField(result.executorID, made.id, "executorId")
+            test.expectField(result.executorType, .webhookURL, "executorType")
+            test.expectField(result.success, false, "success")
             _ = try test.require(result.error, "an error")
             let start = try test.require(result.startedAt?.instant, "startedAt")
             let end = try test.require(result.finishedAt?.instant, "finishedAt")
@@ -30,16 +30,16 @@ enum InvocationScenario {
         try await test.check("a test invocation sends the given job", "testInvokeExecutor") {
             let job = InvocationJob(spec: "@daily", data: "payload", timezone: "Europe/Berlin")
             let result = try await client.testInvokeExecutor(made.id, TestInvocation(job: job, age: "24h"))
-            try test.expectEqual(result.payload?.job?.data, "payload", "the data of the job")
-            try test.expectEqual(result.payload?.job?.timezone, "Europe/Berlin", "the timezone of the job")
+            test.expectField(result.payload?.job?.data, "payload", "the data of the job")
+            test.expectField(result.payload?.job?.timezone, "Europe/Berlin", "the timezone of the job")
         }
         let path = "/executors/\(made.id)/test-invoke"
         try await test.check("a test invocation has the given executionTime and spec", "testInvokeExecutor") {
             let time: JSON = "2097-01-01T09:00:00+01:00"
             let response = try await test.raw("POST", path, ["executionTime": time, "job": ["spec": "@daily"]])
             let payload = try test.expect(response, status: 200).data.field("payload")
-            try test.expectEqual(payload["lastExecutionDateTime"]?.instant, time.instant, "lastExecutionDateTime")
-            try test.expectEqual(payload["job"]?["spec"], "@daily", "spec")
+            test.expectField(payload["lastExecutionDateTime"]?.instant, time.instant, "lastExecutionDateTime")
+            test.expectField(payload["job"]?["spec"], "@daily", "spec")
         }
         try await test.check("an age dates the job's last run back", "testInvokeExecutor") {
             let result = try await client.testInvokeExecutor(made.id, TestInvocation(age: "1h30m"))
@@ -47,6 +47,12 @@ enum InvocationScenario {
             try test.expect(
                 test.areClose(last.map { $0 + .minutes(90) }, result.startedAt?.instant),
                 "a lastExecutionDate 90 minutes ago", found: last?.rfc3339() ?? "none")
+        }
+        try await test.check("a test invocation stores no job and uses no execution", "testInvokeExecutor") {
+            let (quota, jobs) = try await (Quota(test), client.listJobs(.init(limit: 1)).total)
+            _ = try await client.testInvokeExecutor(made.id, TestInvocation(job: InvocationJob(spec: "@daily")))
+            test.expectField(try await quota.spent(), 0, "executions:")
+            test.expectField(try await client.listJobs(.init(limit: 1)).total, jobs, "as many jobs as before:")
         }
         for (age, word) in [("soon", "soon"), ("-1h", "positive")] {
             try await test.check("an age of \(age) is refused", "testInvokeExecutor") {

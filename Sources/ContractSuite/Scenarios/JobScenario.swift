@@ -29,19 +29,20 @@ enum JobScenario {
         guard let made else { return }
         try await test.check("a job can be read back", "getJob") {
             let read = try await client.getJob(made.id)
-            try compare(read, asked, test)
+            compare(read, asked, test)
             if test.areClose(read.dateCreated?.instant, made.dateCreated?.instant) { return }
             try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
         }
         try await test.check("a new job is listed", "listJobs") {
             let page = try await client.listJobs(
                 .init(limit: 100, orderBy: .id, direction: .descending), projectID: fixture.project)
-            try compare(
+            compare(
                 try test.require(page.items.first { $0.id == made.id }, "job \(made.id) in the list"), asked, test)
         }
-        try await updates(asked, test)
+        let canChangeSpec = try await updates(asked, test)
         try await UpdatedFields.jobs(fixture, test).check()
         try await change(made, fixture, test)
+        try await JobRuleUpdates(fixture, test).check(canChangeSpec: canChangeSpec)
         try await oneTime(fixture, test)
         try await StoredValues.job(fixture, test).check()
         try await deletion(made, test)
@@ -60,27 +61,29 @@ enum JobScenario {
         try test.expectEqual(task.accountID, test.home.account, "the account of the task")
         let jobs = try JSONDecoder().decode([Job].self, from: Data(task.output.utf8))
         try test.expectEqual(jobs.count, 1, "jobs in the output:")
-        try compare(jobs[0], asked, test)
+        compare(jobs[0], asked, test)
         return jobs[0]
     }
 
-    private static func compare(_ job: Job, _ asked: JobCreate, _ test: TestContext) throws {
-        try test.expectEqual(job.projectID, asked.projectID, "projectId")
-        try test.expectEqual(job.executorID, asked.executorID, "executorId")
-        try test.expectEqual(job.spec, asked.spec, "spec")
-        try test.expectEqual(job.data, asked.data, "data")
-        try test.expectEqual(job.timezone, asked.timezone, "timezone")
-        try test.expectEqual(job.timezoneOffset, asked.timezoneOffset, "timezoneOffset")
-        try test.expectEqual(job.retryMax, asked.retryMax, "retryMax")
-        try test.expectEqual(job.status, asked.status, "status")
-        try test.expectEqual(job.startDate?.instant, asked.startDate?.instant, "startDate")
-        try test.expectEqual(job.endDate?.instant, asked.endDate?.instant, "endDate")
-        try test.expectEqual(job.createdBy, asked.createdBy, "createdBy")
-        try test.expectEqual(job.accountID, test.home.account, "the account")
+    private static func compare(_ job: Job, _ asked: JobCreate, _ test: TestContext) {
+        test.expectField(job.projectID, asked.projectID, "projectId")
+        test.expectField(job.executorID, asked.executorID, "executorId")
+        test.expectField(job.spec, asked.spec, "spec")
+        test.expectField(job.data, asked.data, "data")
+        test.expectField(job.timezone, asked.timezone, "timezone")
+        test.expectField(job.timezoneOffset, asked.timezoneOffset, "timezoneOffset")
+        test.expectField(job.retryMax, asked.retryMax, "retryMax")
+        test.expectField(job.status, asked.status, "status")
+        test.expectField(job.startDate?.instant, asked.startDate?.instant, "startDate")
+        test.expectField(job.endDate?.instant, asked.endDate?.instant, "endDate")
+        test.expectField(job.createdBy, asked.createdBy, "createdBy")
+        test.expectField(job.accountID, test.home.account, "the account")
     }
 
     /// Documented: PUT is a partial update and does not need projectId.
-    private static func updates(_ asked: JobCreate, _ test: TestContext) async throws(Stop) {
+    ///
+    /// - Returns: Whether an update can change the spec.
+    private static func updates(_ asked: JobCreate, _ test: TestContext) async throws(Stop) -> Bool {
         /// Updates a new job, and returns the response and the job as it is then read.
         func updated(by update: JobUpdate) async throws -> [Job] {
             let job = try test.require(try await test.made(by: test.client, [asked]).first, "a job")
@@ -92,7 +95,7 @@ enum JobScenario {
                 try test.expectEqual(job.projectID, project, "projectId")
             }
         }
-        try await test.check("an update can change the spec", "updateJob") {
+        let newSpec: Void? = try await test.check("an update can change the spec", "updateJob") {
             for job in try await updated(by: JobUpdate(modifiedBy: "changer", projectID: project, spec: "@hourly")) {
                 try test.expectEqual(job.spec, "@hourly", "spec")
             }
@@ -105,7 +108,7 @@ enum JobScenario {
                 // The dates have a check of their own.
                 expected.startDate = job.startDate
                 expected.endDate = job.endDate
-                try compare(job, expected, test)
+                compare(job, expected, test)
             }
         }
         try await test.check("an update can raise retryMax above 3", "updateJob") {
@@ -124,6 +127,7 @@ enum JobScenario {
             try test.expectEqual(read?.modifiedBy, "changer", "modifiedBy")
             _ = try test.require(read?.dateModified, "dateModified")
         }
+        return newSpec != nil
     }
 
     private static func change(_ made: Job, _ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
@@ -135,27 +139,6 @@ enum JobScenario {
             _ = try await client.updateJob(
                 made.id, JobUpdate(modifiedBy: "changer", projectID: fixture.project, status: .active))
             try test.expectEqual(try await client.getJob(made.id).status, .active, "status")
-        }
-        for (title, status, body, word) in [
-            ("without modifiedBy", 400, ["data": "no"], "modifiedBy"),
-            ("to an unknown spec", 400, ["modifiedBy": "m", "spec": "every now and then"], "every now and then"),
-            ("to an unknown timezone", 400, ["modifiedBy": "m", "timezone": "Mars/Olympus"], "Mars/Olympus"),
-            ("to an unknown status", 400, ["modifiedBy": "m", "status": "asleep"], "status"),
-            ("to 16 retries", 400, ["modifiedBy": "m", "retryMax": 16], "retry"),
-            ("to an end before the start", 400, ["modifiedBy": "m", "endDate": "2020-01-01T00:00:00Z"], "end date"),
-            ("to a foreign executor", 403, ["modifiedBy": "m", "executorId": .int(RowID.unknown)], "executor"),
-            ("to an unknown project", 404, ["modifiedBy": "m", "projectId": .int(RowID.unknown)], "project"),
-            ("to a spec that is a number", 422, ["modifiedBy": "m", "spec": 7], "spec"),
-        ] as [(String, Int, JSONObject, String)] {
-            try await test.check("a change \(title) is refused", "updateJob") {
-                let before = try await client.getJob(made.id)
-                var body = body
-                if body["projectId"] == nil { body["projectId"] = .int(fixture.project) }
-                try test.expect(try await test.raw("PUT", "/jobs/\(made.id)", .object(body)), status: status, word)
-                let read = try await client.getJob(made.id)
-                try test.expectEqual(read.data, before.data, "the data as it was:")
-                try test.expectEqual(read.spec, before.spec, "the spec as it was:")
-            }
         }
     }
 

@@ -16,8 +16,8 @@ enum LocalExecutorScenario {
         }
         try await test.check("a registered executor can be read as one of type local", "registerLocalExecutor") {
             let executor = try await client.getExecutor(fixture.executor)
-            try test.expectEqual(executor.type, .local, "type")
-            try test.expectEqual(executor.command, "true", "command")
+            test.expectField(executor.type, .local, "type")
+            test.expectField(executor.command, "true", "command")
         }
         for field in ["name", "command", "createdBy"] {
             try await test.check("a registration without \(field) is refused", "registerLocalExecutor") {
@@ -86,7 +86,7 @@ enum LocalExecutorScenario {
             let pulled = try await test.raw("GET", "/local-executors/\(own.executor)/jobs").data.arrayValue ?? []
             try test.expectEqual(pulled.compactMap(CreatedRows.id).sorted(), ids.dropFirst().sorted(), "pulled jobs:")
             for field in ["data", "spec", "timezone", "startDate", "endDate", "retryMax", "projectId"] {
-                try test.expectEqual(pulled.first { $0["id"] == stored["id"] }?[field], stored[field], field)
+                test.expectField(pulled.first { $0["id"] == stored["id"] }?[field], stored[field], field)
             }
         }
         for (title, id, status, word) in [("an unknown executor", RowID.unknown, 404, "local executor")] {
@@ -148,6 +148,12 @@ enum LocalExecutorScenario {
             if !test.callers.ownsHome, after.success > before.success, after.failed > before.failed { return }
             try test.expectEqual(after.success, before.success + 1, "successes in total:")
             try test.expectEqual(after.failed, before.failed + 1, "failures in total:")
+        }
+        try await test.check("each reported run uses one execution", "reportLocalExecutions") {
+            let quota = try await Quota(test)
+            let rows = [row(job, "paid", .scheduled), row(job, "paid", .success), row(job, "paid-too", .failed)]
+            _ = try await client.reportLocalExecutions(fixture.executor, rows)
+            try test.expectEqual(await quota.spent(atLeast: 2), 2, "executions for a plan, a success and a failure:")
         }
         try await test.check("rows without job or id are skipped", "reportLocalExecutions") {
             // A row in state 0 is not counted against the quota.

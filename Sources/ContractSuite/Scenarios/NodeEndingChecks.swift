@@ -1,6 +1,7 @@
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
 
 /// The checks of the scenario `cluster` that take a node's leadership, its membership or its life.
 struct NodeEndingChecks {
@@ -34,6 +35,7 @@ struct NodeEndingChecks {
         try await test.check(title, operationID) {
             let request = test.rawRequest("POST", "/cluster/\(action)", [], .client(admin))
             guard let received = try await test.recorder.lastExchange(request, timeout: test.options.timeout) else {
+                test.recorder.state.withLock { $0.aftermath.hasEndedNode = true }
                 throw test.skipped(because: "the node has ended, as expected after the suite's last requests")
             }
             let response = RawResponse(received)

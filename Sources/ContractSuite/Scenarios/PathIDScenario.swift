@@ -1,3 +1,4 @@
+import ContractReport
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
@@ -12,7 +13,7 @@ enum PathIDScenario {
                 continue
             }
             let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
-            let body = operation.takesBody ? Self.body(operation.id) : nil
+            let body: JSON? = operation.takesBody ? Self.body(operation.id) : .none
             if operation.documents(400) {
                 for id in ["abc", "\(RowID.unknown).5", "99999999999999999999"] {
                     try await test.check("\(operation.id) refuses the id \(id)", operation.id) {
@@ -25,7 +26,11 @@ enum PathIDScenario {
             if operation.documents(404) {
                 try await test.check("\(operation.id) returns 404 for an unknown id", operation.id) {
                     let answer = try await test.raw(operation.method, operation.path(), body, as: caller)
-                    try test.expect(answer, status: 404)
+                    guard answer.status != 404 else { return }
+                    // A baseline that accepts a success without a body accepts one with a body too.
+                    throw Mismatch(
+                        expected: "status 404", found: "\(answer.status)", about: .status(404), source: answer.source,
+                        formerFound: answer.status == 200 ? "204" : nil)
                 }
             }
         }

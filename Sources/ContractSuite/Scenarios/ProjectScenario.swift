@@ -12,10 +12,10 @@ enum ProjectScenario {
             let before = try await client.listProjects(.init(limit: 1)).total
             let made = try await client.createProject(
                 ProjectCreate(name: name, description: "<first> & \"ünïcode\" 漢字 🙂", createdBy: test.author))
-            try test.expectEqual(made.name, name, "name")
-            try test.expectEqual(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
-            try test.expectEqual(made.accountID, test.home.account, "the account")
-            try test.expectEqual(made.createdBy, test.author, "createdBy")
+            test.expectField(made.name, name, "name")
+            test.expectField(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
+            test.expectField(made.accountID, test.home.account, "the account")
+            test.expectField(made.createdBy, test.author, "createdBy")
             try test.expect(
                 made.dateModified == nil, "no dateModified of a new row", found: made.dateModified,
                 about: .value("dateModified"))
@@ -25,9 +25,9 @@ enum ProjectScenario {
         guard let made else { return }
         try await test.check("a project can be read back", "getProject") {
             let read = try await client.getProject(made.id)
-            try test.expectEqual(read.name, name, "name")
-            try test.expectEqual(read.description, made.description, "description")
-            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
+            test.expectField(read.name, name, "name")
+            test.expectField(read.description, made.description, "description")
+            test.expectField(read.dateCreated, made.dateCreated, "dateCreated")
         }
         try await test.check("a project keeps its createdBy", "getProject") {
             try test.expectEqual(await client.getProject(made.id).createdBy, test.author, "createdBy")
@@ -46,9 +46,9 @@ enum ProjectScenario {
             isUpdated = true
             try test.expectEqual(answer.data["description"]?.stringValue, "second", "description")
             let read = try await client.getProject(made.id)
-            try test.expectEqual(read.description, "second", "the description that was written:")
-            try test.expectEqual(read.name, name, "the name as it was:")
-            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated as it was:")
+            test.expectField(read.description, "second", "the description that was written:")
+            test.expectField(read.name, name, "the name as it was:")
+            test.expectField(read.dateCreated, made.dateCreated, "dateCreated as it was:")
         }
         try await test.check("an update records who made it and when", "updateProject") {
             guard isUpdated else { throw test.skipped(because: "the update failed") }
@@ -64,34 +64,31 @@ enum ProjectScenario {
 
     private static func rules(_ made: Project, _ name: String, isUpdated: Bool, _ test: TestContext) async throws(Stop)
     {
-        for (title, body, word) in [
-            ("without name", ["description": .string(test.unique()), "createdBy": .string(test.author)], "name"),
-            (
-                "with a blank name",
-                ["name": "  ", "description": .string(test.unique()), "createdBy": .string(test.author)], "name"
-            ),
-            (
-                "without description", ["name": .string(test.unique()), "createdBy": .string(test.author)],
-                "description"
-            ),
-            ("without createdBy", ["name": .string(test.unique()), "description": "d"], "createdBy"),
-            (
-                "of a name that is taken",
-                ["name": .string(name), "description": "d", "createdBy": .string(test.author)], "\(made.id)"
-            ),
-        ] as [(String, JSON, String)] {
+        let valid: JSONObject = ["name": .string(test.unique()), "description": "d", "createdBy": .string(test.author)]
+        // An update takes only the description.
+        for (title, field, value, word) in [
+            ("without name", "name", .none, "name"), ("with a blank name", "name", "  ", "name"),
+            ("without description", "description", .none, "description"),
+            ("with a blank description", "description", " ", "description"),
+            ("without createdBy", "createdBy", .none, "createdBy"),
+            ("of a name that is taken", "name", .string(name), "\(made.id)"),
+        ] as [(String, String, JSON?, String)] {
+            var body = valid
+            body["name"] = .string(test.unique())
+            body[field] = value
             try await test.check("a project \(title) is refused", "createProject") {
-                try test.expect(try await test.raw("POST", "/projects", body), status: 400, word)
+                try test.expect(try await test.raw("POST", "/projects", .object(body)), status: 400, word)
+            }
+            guard field == "description" else { continue }
+            var update: JSONObject = ["modifiedBy": "m"]
+            update[field] = value
+            try await test.check("a change \(title) is refused", "updateProject") {
+                try test.expect(try await test.raw("PUT", "/projects/\(made.id)", .object(update)), status: 400, word)
             }
         }
-        for (title, body, word) in [
-            ("without modifiedBy", ["description": "third"], "modifiedBy"),
-            ("without description", ["modifiedBy": "m"], "description"),
-            ("with a blank description", ["modifiedBy": "m", "description": " "], "description"),
-        ] as [(String, JSON, String)] {
-            try await test.check("a change \(title) is refused", "updateProject") {
-                try test.expect(try await test.raw("PUT", "/projects/\(made.id)", body), status: 400, word)
-            }
+        try await test.check("a change without modifiedBy is refused", "updateProject") {
+            let response = try await test.raw("PUT", "/projects/\(made.id)", ["description": "third"])
+            try test.expect(response, status: 400, "modifiedBy")
         }
         try await test.check("a deletion without deletedBy is refused", "deleteProject") {
             try test.expect(try await test.raw("DELETE", "/projects/\(made.id)", [:]), status: 400, "deletedBy")
@@ -126,6 +123,8 @@ enum ProjectScenario {
                 }
             }
             try await test.check("the job of a deleted project cannot be read", "getJob") {
+                // The status of a job that should not be there is no second fault.
+                defer { test.recorder.ignore(cause: Cause.statusOfJob) }
                 _ = try await test.refused(404) { () throws(Scheduler0Error) in try await client.getJob(jobs.own) }
             }
             try await test.check("deleting a project deletes its jobs", "deleteProject") {

@@ -24,7 +24,7 @@ enum PromptLogScenario {
                 log.items.map(\.status), ["skipped_intent", "success"], "their states, the newest first:")
             try test.expect(log.items.allSatisfy { $0.accountID == test.home.account }, "entries of the account only")
             let answered = try test.require(log.items.last, "an entry")
-            try test.expectEqual(answered.prompt, "Remind me to read \(mark) every day at 7am", "the prompt")
+            test.expectField(answered.prompt, "Remind me to read \(mark) every day at 7am", "the prompt")
             try test.expect(answered.output.contains("0 7 * * *"), "the answer in the output", found: answered.output)
             try test.expectEqual(
                 answered.totalTokens, answered.inputTokens + answered.outputTokens, "total_tokens")

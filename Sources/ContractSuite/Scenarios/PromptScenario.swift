@@ -25,11 +25,25 @@ enum PromptScenario {
         let request = PromptRequest(
             prompt: sentence, purposes: ["reports"], recipients: ["me@example.com"], channels: ["email"],
             timezone: "Europe/Berlin")
-        try await test.check("a sentence becomes a job configuration", "createJobsFromPrompt") {
+        let (usedBefore, jobsBefore) = await (try? promptsUsed(test.unrecorded), try? jobCount(test.unrecorded))
+        let answered: Void? = try await test.check("a sentence becomes a job configuration", "createJobsFromPrompt") {
             let result = try await client.createJobsFromPrompt(request)
             let provider = try test.require(result.providers.first, "a provider's result")
             try test.expectEqual(provider.totalTokens, provider.inputTokens + provider.outputTokens, "totalTokens")
             try configuration(try test.require(provider.jobs.first, "a job configuration"), test)
+        }
+        try await test.check("an answered prompt counts once in the AI usage", "getAIUsage") {
+            guard answered != nil, let usedBefore else { throw test.skipped(because: "needs an answered prompt") }
+            let used = try await test.poll(deadline: test.shortDeadline) {
+                try await promptsUsed(test) &- usedBefore
+            } until: {
+                $0 != 0 || test.isCached
+            }
+            try test.expectEqual(used, 1, "more prompts used:")
+        }
+        try await test.check("a prompt creates no job", "listJobs") {
+            guard answered != nil, let jobsBefore else { throw test.skipped(because: "needs an answered prompt") }
+            try test.expectEqual(await jobCount(test), jobsBefore, "as many jobs as before:")
         }
         try await test.check("the old path answers with the same jobs", "createJobConfigurations") {
             let answer = try await client.createJobConfigurations(request)
@@ -64,6 +78,14 @@ enum PromptScenario {
         }
     }
 
+    private static func promptsUsed(_ test: TestContext) async throws -> Int64 {
+        try await test.callers.admin?.getAIUsage(test.home.account).prompt?.used ?? 0
+    }
+
+    private static func jobCount(_ test: TestContext) async throws -> Int64 {
+        try await test.client.listJobs(.init(limit: 1)).total
+    }
+
     private static func cost(_ tokens: Int64, _ title: String, _ test: TestContext, _ send: () async throws -> Void)
         async throws(Stop)
     {
@@ -80,8 +102,8 @@ enum PromptScenario {
     }
 
     private static func configuration(_ job: JobConfiguration, _ test: TestContext) throws {
-        try test.expectEqual(job.cronExpression, "0 7 * * *", "cronExpression")
-        try test.expectEqual(job.timezone, "Europe/Berlin", "timezone")
+        test.expectField(job.cronExpression, "0 7 * * *", "cronExpression")
+        test.expectField(job.timezone, "Europe/Berlin", "timezone")
         try test.expect(["daily", "every day"].contains(job.recurrence), "a daily recurrence", found: job.recurrence)
     }
 

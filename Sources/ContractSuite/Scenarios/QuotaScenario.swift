@@ -52,6 +52,7 @@ enum QuotaScenario {
             exhaustedCount += 1
             for (other, operation, body) in others {
                 try await test.check("\(other) says that the month is used up", operation) {
+                    if operation == "scheduleFromPrompt" { await QueueLead(test).lower() }
                     let answer = try await test.raw("POST", other, body, as: .client(party.client))
                     expectExhaustedQuota(test)
                     try test.expect(answer, status: 429, "monthly")

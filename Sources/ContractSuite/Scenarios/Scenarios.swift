@@ -16,11 +16,21 @@ enum Scenarios {
             PromptLogScenario.scenario,
             ScheduleScenario.scenario, SuggestionScenario.scenario, SendTimeScenario.scenario,
             IsolationScenario.scenario,
-            DeterminismScenario.scenario, RunScenario.scenario, WebhookScenario.scenario,
+            DeterminismScenario.scenario, RunScenario.scenario.runningJobs,
+            WebhookScenario.scenario.runningJobs,
             ClusterScenario.scenario, BackupScenario.scenario, RotationScenario.scenario,
             ClusterStateScenario.scenario,
             QuotaScenario.scenario,
         ]
+
+    /// Whether a scenario creates jobs, or the probes that it needs do.
+    static func createsJobs(_ scenario: Scenario) -> Bool { !withoutJobs.contains(scenario.name) }
+
+    private static let withoutJobs: Set = [
+        "freshness", "health", "routing", "authentication", "acting-as", "scopes", "account-header", "path-ids",
+        "browsers", "wire-limits", "credentials", "executors", "test-invoke", "accounts", "ai-settings", "prompt-log",
+        "suggestions", "send-times", "determinism", "cluster", "backups", "rotation",
+    ]
 
     /// Returns the selected scenarios. `freshness` stays first with any seed, because the others depend on its result.
     static func chosen(by options: SuiteOptions) throws(CouldNotRun) -> [Scenario] {

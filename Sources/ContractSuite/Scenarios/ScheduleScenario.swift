@@ -10,13 +10,16 @@ enum ScheduleScenario {
             return test.skip("a sentence becomes jobs", "scheduleFromPrompt", because: SkipReason.noOwnAccount)
         }
         guard let party = try await test.emptyAccount(for: .schedules, tokens: 100) else { return }
+        // A schedule adds a queue row and no task.
+        let lead = QueueLead(test)
         try await test.check("scheduling in an account without executors is a 409", "scheduleFromPrompt") {
+            await lead.lower()
             try await test.refused(409, "executor") { () throws(Scheduler0Error) in
                 try await party.client.scheduleFromPrompt(request(test))
             }
         }
-        try await success(party, test)
-        try await refusals(party, test)
+        try await success(party, lead, test)
+        try await refusals(party, lead, test)
     }
 
     private static func request(_ test: TestContext) -> ScheduleRequest {
@@ -25,7 +28,7 @@ enum ScheduleScenario {
             project: ScheduleProject(name: test.unique(), description: "from a sentence"))
     }
 
-    private static func success(_ party: Caller, _ test: TestContext) async throws(Stop) {
+    private static func success(_ party: Caller, _ lead: QueueLead, _ test: TestContext) async throws(Stop) {
         let client = party.client
         let first = try await test.check(
             "scheduling creates the project and a job for the only executor", "scheduleFromPrompt"
@@ -33,43 +36,48 @@ enum ScheduleScenario {
             let executor = try await client.registerLocalExecutor(
                 LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
             let asked = request(test)
+            await lead.lower()
             let result = try await client.scheduleFromPrompt(asked)
-            try test.expectEqual(result.executorMatchedBy, "only", "executorMatchedBy")
-            try test.expectEqual(result.executor?.id, executor.id, "the executor")
-            try test.expectEqual(result.projectCreated, true, "projectCreated")
-            try test.expectEqual(result.project?.name, asked.project?.name, "the name of the project")
+            test.expectField(result.executorMatchedBy, "only", "executorMatchedBy")
+            test.expectField(result.executor?.id, executor.id, "the executor")
+            test.expectField(result.projectCreated, true, "projectCreated")
+            test.expectField(result.project?.name, asked.project?.name, "the name of the project")
             let job = try test.require(result.jobs.first, "a job")
             let read = try await client.getJob(job.id)
-            try test.expectEqual(read.spec, "0 7 * * *", "the spec")
-            try test.expectEqual(read.projectID, result.project?.id ?? 0, "the project of the job")
-            try test.expectEqual(read.executorID, executor.id, "the executor of the job")
+            test.expectField(read.spec, "0 7 * * *", "the spec")
+            test.expectField(read.projectID, result.project?.id ?? 0, "the project of the job")
+            test.expectField(read.executorID, executor.id, "the executor of the job")
+            await lead.lower()
             let again = try await client.scheduleFromPrompt(asked)
             try test.expectEqual(again.projectCreated, false, "projectCreated the second time:")
             try test.expectEqual(again.project?.id, result.project?.id, "the same project:")
             return read
         }
-        if let first { try await inputs(first, party, test) }
+        if let first { try await inputs(first, party, lead, test) }
         try await test.check("a pinned executor is taken, unless it is unknown", "scheduleFromPrompt") {
             let second = try await client.registerLocalExecutor(
                 LocalExecutorCreate(name: test.unique(), command: "true", createdBy: test.author))
             var asked = request(test)
             asked.executorID = second.id
+            await lead.lower()
             let result = try await client.scheduleFromPrompt(asked)
             try test.expectEqual(result.executorMatchedBy, "pinned", "executorMatchedBy")
             try test.expectEqual(result.executor?.id, second.id, "the executor")
             asked.executorID = RowID.unknown
+            await lead.lower()
             try await test.refused(404, "999999999") { () throws(Scheduler0Error) in
                 try await client.scheduleFromPrompt(asked)
             }
         }
     }
 
-    private static func inputs(_ first: Job, _ party: Caller, _ test: TestContext) async throws(Stop) {
+    private static func inputs(_ first: Job, _ party: Caller, _ lead: QueueLead, _ test: TestContext) async throws(Stop)
+    {
         try await test.check(
             "a schedule stores its timezone, its author and the project's description", "scheduleFromPrompt"
         ) {
-            try test.expectEqual(first.timezone, "Europe/Berlin", "timezone")
-            try test.expectEqual(first.createdBy, test.author, "createdBy")
+            test.expectField(first.timezone, "Europe/Berlin", "timezone")
+            test.expectField(first.createdBy, test.author, "createdBy")
             try test.expectEqual(
                 await party.client.getProject(first.projectID).description, "from a sentence", "description")
         }
@@ -77,6 +85,7 @@ enum ScheduleScenario {
         asked.executorID = first.executorID
         asked.projectID = first.projectID
         try await test.check("a schedule goes into the project that projectId names", "scheduleFromPrompt") {
+            await lead.lower()
             try test.expectEqual(
                 await party.client.scheduleFromPrompt(asked).jobs.first?.projectID, first.projectID, "projectId")
         }
@@ -85,6 +94,7 @@ enum ScheduleScenario {
                 let foreign = try await JobFixture(test)
                 var asked = asked
                 if kind == "project" { asked.projectID = foreign.project } else { asked.executorID = foreign.executor }
+                await lead.lower()
                 do {
                     _ = try await party.client.scheduleFromPrompt(asked)
                 } catch Scheduler0Error.refused(let refusal) where [400, 403, 404].contains(refusal.status) {
@@ -95,7 +105,7 @@ enum ScheduleScenario {
         }
     }
 
-    private static func refusals(_ party: Caller, _ test: TestContext) async throws(Stop) {
+    private static func refusals(_ party: Caller, _ lead: QueueLead, _ test: TestContext) async throws(Stop) {
         guard
             let executor = try await test.check(
                 "a local executor can be registered", "registerLocalExecutor",
@@ -121,6 +131,7 @@ enum ScheduleScenario {
                 var body = body.objectValue ?? [:]
                 body["executorId"] = .int(executor)
                 body["project"] = ["name": .string(test.unique())]
+                await lead.lower()
                 let answer = try await test.raw("POST", "/ai/schedule", .object(body), as: .client(party.client))
                 try test.expect(answer, status: status, word)
             }
@@ -128,6 +139,7 @@ enum ScheduleScenario {
         guard let poor = try await test.emptyAccount(for: .poor) else { return }
         try await test.check("without tokens nothing is scheduled", "scheduleFromPrompt") {
             _ = try await test.localExecutor(of: poor.client)
+            await lead.lower()
             try await test.refused(402, "credits") { () throws(Scheduler0Error) in
                 try await poor.client.scheduleFromPrompt(request(test))
             }

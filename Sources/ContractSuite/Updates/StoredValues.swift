@@ -18,7 +18,7 @@ struct StoredValues {
 
     static func webhookExecutor(_ test: TestContext) -> StoredValues {
         let values: JSONObject = [
-            "type": "webhook_url", "webhookMethod": "DELETE", "description": text, "tags": ["Zone: EU", "a,b", "é"],
+            "type": "webhook_url", "webhookMethod": "DELETE", "description": text, "tags": ["é", "Zone: EU", "a,b"],
             "webhookUrl": .string("\(TestContext.deadURL)/Hooks/a%20b/?Tenant=7&next=%2Fdone"),
         ]
         return named(values, "createExecutor", "/executors", test)

@@ -3,6 +3,8 @@ import Scheduler0Client
 import WireJSON
 
 /// The rows and the values with which each resource's update is checked.
+///
+/// No field of a row starts with its default, so that a reset shows, and no list is sorted or has only one entry.
 extension UpdatedFields {
     static func projects(_ test: TestContext) -> UpdatedFields {
         UpdatedFields(test: test, operationID: "updateProject", repeated: ["description"]) { _ in
@@ -14,7 +16,7 @@ extension UpdatedFields {
 
     static func credentials(_ test: TestContext) -> UpdatedFields {
         UpdatedFields(test: test, operationID: "updateCredential") { _ in
-            let credential = CredentialCreate(createdBy: test.author, scopes: [.read], expiresInSeconds: 3600)
+            let credential = CredentialCreate(createdBy: test.author, scopes: [.write, .read], expiresInSeconds: 3600)
             return "/credentials/\(try await test.client.createCredential(credential).id)"
         } change: { field, stored in
             switch field {
@@ -29,17 +31,17 @@ extension UpdatedFields {
     static func executors(_ test: TestContext) -> UpdatedFields {
         let replaced = ["name", "type", "description", "tags", "command", "workingDir", "payloadAggregation"]
         let types: [JSONObject] = [
-            ["type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "POST"],
+            ["type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "DELETE"],
             ["type": "local", "command": "true", "workingDir": "/tmp"],
             [
-                "type": "cloud_function", "cloudProvider": "aws", "region": "eu-central-1",
+                "type": "cloud_function", "cloudProvider": "azure", "region": "eu-central-1",
                 "cloudResourceUrl": .string(TestContext.deadURL), "cloudApiKey": "key", "cloudApiSecret": "secret",
             ],
         ]
         return UpdatedFields(test: test, operationID: "updateExecutor", repeated: replaced) { field in
             let common: JSONObject = [
-                "name": .string(test.unique()), "description": "first", "tags": ["first"],
-                "createdBy": .string(test.author),
+                "name": .string(test.unique()), "description": "first", "tags": ["first", "also", "last"],
+                "payloadAggregation": .bool(field != "payloadAggregation"), "createdBy": .string(test.author),
             ]
             let own = types.first { $0[field] != nil } ?? types[0]
             let response = try await test.raw("POST", "/executors", .object(JSONObject(common.members + own.members)))
@@ -66,8 +68,7 @@ extension UpdatedFields {
 
     static func jobs(_ fixture: JobFixture, _ test: TestContext) -> UpdatedFields {
         UpdatedFields(test: test, operationID: "updateJob", repeated: ["projectId"]) { _ in
-            // No field has its default, so that a reset shows. The zones have no offset, so that no date is shifted
-            // (`zulu-dates-are-local`).
+            // The zones have no offset, so that no date is shifted (`zulu-dates-are-local`).
             var job = fixture.job(data: "first")
             job.timezone = "Atlantic/Reykjavik"
             job.timezoneOffset = 60
@@ -93,11 +94,15 @@ extension UpdatedFields {
         }
     }
 
+    /// The first model is the primary one, and the others are its fallbacks.
+    static let models = JSON.array(
+        ["gpt-4o", "o3", "gpt-4o-mini"].map { ["provider": "openai", "model": .string($0)] })
+
     static func aiSettings(_ test: TestContext) -> UpdatedFields {
         UpdatedFields(test: test, operationID: "updateAISettings", repeated: ["active_models", "bedrock_region"]) { _ in
             let first: JSON = [
                 "openai_api_key": "first", "anthropic_api_key": "first", "provider": "openai", "model": "gpt-4o",
-                "active_models": [["provider": "openai", "model": "gpt-4o"]], "bedrock_region": "eu-west-1",
+                "active_models": models, "bedrock_region": "eu-west-1",
             ]
             try test.expect(try await test.raw("PUT", "/ai/settings", first), status: 200)
             return "/ai/settings"

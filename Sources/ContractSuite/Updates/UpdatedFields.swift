@@ -39,7 +39,7 @@ struct UpdatedFields {
             }
             guard let result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
-                try test.compare(
+                test.compare(
                     result.after, result.before, "the other fields to stay", result.source,
                     except: result.changed + Self.traces)
             }

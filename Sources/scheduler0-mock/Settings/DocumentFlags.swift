@@ -50,7 +50,7 @@ struct DocumentFlags: ParsableArguments {
                     InputPaths.note(located(path), from: "--openapi")
                     return try InputFile(path: located(path), kind: .openAPI).json()
                 })
-            return (try OpenAPIDocument(source, reading: files), source)
+            return (try OpenAPIDocument(source.asDocumented, reading: files), source)
         } catch let error as DocumentError {
             // The place of a problem in another file starts with that file's name.
             let pointer = error.problems.first.flatMap { $0.pointer.hasPrefix("#") ? $0.pointer : nil }

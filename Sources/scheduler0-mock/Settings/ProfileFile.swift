@@ -28,6 +28,13 @@ struct ProfileFile {
     var profile: Profile? { settings["profile"]?.stringValue.flatMap(Profile.init(rawValue:)) }
     var apiLevel: APILevel? { settings["apiLevel"]?.stringValue.flatMap(APILevel.init(rawValue:)) }
 
+    /// Whether the server may have a quirk: the file neither switches it off nor names the profile `documented`.
+    ///
+    /// - Parameter asServer: Whether the profile `server` applies, whatever the file says.
+    func allows(_ quirk: Quirk, asServer: Bool = false) -> Bool {
+        quirks[quirk.name] ?? (asServer || profile != .documented)
+    }
+
     init(path: String) throws(CommandFailure) {
         let json: JSON
         do { json = try InputFile(path: path, kind: .profile).json() } catch {

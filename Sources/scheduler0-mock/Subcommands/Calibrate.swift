@@ -51,7 +51,7 @@ struct Calibrate: ParsableCommand {
         let file = path.flatMap { $0 == "-" ? nil : OutputFile(path: $0, option: "--output", updates: profiles) }
         try file?.prepare()
         let messages: Standard = path == "-" ? .error : .output
-        let calibration = try calibration(environment)
+        let calibration = try calibration(environment, expected)
         messages.write(Self.table(calibration))
         for note in calibration.notes { Standard.error.write("scheduler0-mock: calibrate: \(note)\n") }
         guard !Self.decided(calibration).isEmpty else {
@@ -69,10 +69,12 @@ struct Calibrate: ParsableCommand {
         if let expected { try Self.compare(calibration, with: expected, messages) }
     }
 
-    private func calibration(_ environment: Environment) throws -> Calibration {
+    private func calibration(_ environment: Environment, _ expected: ProfileFile?) throws -> Calibration {
         var options = try pace.options(environment)
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
         options.runsJobs = try environment.isSet(runJobs, "run-jobs")
+        options.guardsRestartedNode = expected?.allows(.runningJobsAreRequeued) ?? true
+        options.inform = { ProgressLine.print("calibrate: \($0)") }
         let suite = Suite(
             target: try server.target(environment), options: options,
             document: try APIDocument.forCommand().contract, wall: { WallClock().now })

@@ -142,7 +142,9 @@ struct Contract: ParsableCommand {
         let others: String? = try environment.value(except, "except")
         options.except = (others ?? "").split(separator: ",").map { $0.filter { $0 != " " } }
         options.baseline = try baseline.known(environment)
-        (options.profile, options.quirks) = try expectedBehaviour(environment)
+        let expected = try expectedBehaviour(environment)
+        (options.profile, options.quirks, options.guardsRestartedNode) = expected
+        options.inform = { ProgressLine.print("contract: \($0)") }
         options.failsFast = try environment.isSet(failFast, "fail-fast")
         if let value = try environment.value(seed, "seed") { options.seed = value }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
@@ -158,10 +160,11 @@ struct Contract: ParsableCommand {
     /// `--profile` takes precedence over the profile file's; quirks named in the file take precedence over both.
     private func expectedBehaviour(
         _ environment: Environment
-    ) throws(CommandFailure) -> (profile: SuiteOptions.Profile, quirks: [String: Bool]) {
+    ) throws(CommandFailure) -> (profile: SuiteOptions.Profile, quirks: [String: Bool], mayRequeue: Bool) {
         let file = try profileFile.read(environment)
-        let given = try environment.value(profile, "profile")
-        return (given ?? (file?.profile == .server ? .server : .documented), file?.quirks ?? [:])
+        let chosen = try environment.value(profile, "profile") ?? (file?.profile == .server ? .server : .documented)
+        let mayRequeue = file?.allows(.runningJobsAreRequeued, asServer: chosen == .server) ?? true
+        return (chosen, file?.quirks ?? [:], mayRequeue)
     }
 
     /// Prints the report unless `--report` uses standard output, writes the requested files, and throws if the run
