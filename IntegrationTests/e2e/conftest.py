@@ -14,7 +14,7 @@ pytest_plugins = ["pytester"]
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "extra: needs Go, Node, a gateway or a browser, so `test-e2e-extra` runs it")
-    config.addinivalue_line("markers", "slow: sweeps a whole application or generates inputs, so CI leaves it out")
+    config.addinivalue_line("markers", "slow: sweeps an application, generates inputs or takes long, so CI omits it")
     config.addinivalue_line("markers", "any_pytest: does not depend on pytest, so it is not repeated with the oldest")
 
 

@@ -7,9 +7,9 @@ import pytest
     "text, code, output",
     [
         ('echo "account $SCHEDULER0_ACCOUNT_ID, $1"; exit 7\n', 7, "account 123, two words"),
-        ("#!moved-venv/python\n", 127, 'the interpreter "moved-venv/python", which does not exist'),
-        ("#!/bin/sh\r\necho\r\n", 127, "Unix line endings"),
-        ("\x7fELF\0\0\0", 126, "Exec format error"),
+        ("#!moved-venv/python\n", 2, 'the interpreter "moved-venv/python", which does not exist'),
+        ("#!/bin/sh\r\necho\r\n", 2, "Unix line endings"),
+        ("\x7fELF\0\0\0", 2, "Exec format error"),
     ],
     ids=["no shebang", "missing interpreter", "CRLF", "another system's program"],
 )

@@ -67,7 +67,8 @@ def test_a_baseline_that_accepts_one_field_of_a_list_accepts_no_other(tmp_path):
             response = request.send(url)
             if (request.method, request.path, response.status) != ("GET", "/executors", 200):
                 return response
-            listed = [{**row, **{name: blank[name] for name in blank if name in row}} for row in response.data["executors"] or []]
+            stored = response.data["executors"] or []
+            listed = [row | {name: blank[name] for name in blank if name in row} for row in stored]
             return envelope(200, {**response.data, "executors": listed})
 
         with gateway(respond) as front:

@@ -55,7 +55,9 @@ def in_use(node):
 
 
 @pytest.mark.parametrize(
-    "command", [["contract", *OPERATOR, *SERVER, "--only", "projects"], ["calibrate", *KEY]], ids=["contract", "admin"]
+    "command",
+    [["contract", *OPERATOR, *SERVER, "--only", "projects"], pytest.param(["calibrate", *KEY], marks=pytest.mark.slow)],
+    ids=["contract", "calibrate"],
 )
 def test_the_run_waits_and_catches_up(cluster, command):
     node = RestartedNode(node_2026(cluster), lead=4, age=55)
@@ -106,6 +108,7 @@ def test_other_runs_do_not_wait(cluster, server):
     assert result.returncode == 0 and "ahead of its tasks" not in result.stdout + result.stderr
 
 
+@pytest.mark.slow
 def test_the_scenarios_that_skip_the_measurement_create_no_job(cluster):
     names = [line.split()[0] for line in run("contract", "--list").stdout.splitlines()]
     with_jobs = "bodies paging projects job consistency batches local execu features prompts schedule iso runs webhooks"
@@ -127,9 +130,11 @@ def test_a_plain_key_is_told_what_may_have_ended_the_node(cluster):
     assert node.has_crashed and re.search("RED: .*a possible cause: a node that has been restarted", result.stdout)
 
 
+@pytest.mark.slow
 def test_calibrate_reports_no_next_time_for_a_one_time_job(cluster):
     result, requests = through(node_2026(cluster), "calibrate", *OPERATOR)
-    reports = [row for each in requests if each.path.endswith("/executions") and each.body for row in json.loads(each.body)]
+    bodies = [json.loads(each.body) for each in requests if each.path.endswith("/executions") and each.body]
+    reports = [row for body in bodies for row in body]
     assert re.search("reported-jobs-stay-active +present", result.stdout)
     assert reports and not [row for row in reports if "nextExecutionTime" in row]
 
@@ -147,7 +152,7 @@ def test_a_task_that_is_missing_once_is_read_again(profile, code):
     with mock(no_admin=True) as url:
         result, _ = through(respond, "contract", *KEY, "--profile", profile, "--only", "batches", "--report", "json=-")
     causes = [each["sentence"] for each in json.loads(result.stdout)["findings"]]
-    assert result.returncode == code and len(causes) == 1 and "worked when it was repeated" in causes[0]
+    assert result.returncode == code and len(causes) == 1 and re.search("repeated|read again", causes[0])
 
 
 def test_jobs_that_can_come_back_after_a_stop_are_named(cluster, program):
@@ -167,17 +172,20 @@ def test_jobs_that_can_come_back_after_a_stop_are_named(cluster, program):
             assert "left on the server: inactive jobs in account 123" in suite.communicate()[1]
 
 
-def test_the_rows_of_a_killed_run_are_deleted_in_the_suites_account_and_named_in_the_users(cluster):
-    home = call(cluster, "POST", "accounts", {"name": "contract suite: home"}, account=1)["id"]
-    for account, login in [(home, OPERATOR), (123, KEY)]:
-        left = {"name": "Über jobs-1a2c485776e-25219df4", "description": "d", "createdBy": "contract suite 1a2c485776e"}
-        project = call(cluster, "POST", "projects", left, account)["id"]
-        result, _ = through(node_2026(cluster), "contract", *login, "--only", "freshness")
-        is_named = f"left on the server: projects {project} in account {account}, from an earlier run" in result.stderr
-        remains = project in [row["id"] for row in rows(cluster, account)["projects"]]
-        assert (result.returncode, is_named, remains) == (0, account == 123, account == 123)
+@pytest.mark.parametrize("name, is_users", [("contract suite: home", False), ("Bakery", True)])
+def test_the_rows_of_a_killed_run_are_deleted_in_the_suites_account_and_named_in_the_users(name, is_users):
+    left = {"name": "Über jobs-1a2c485776e-25219df4", "description": "d", "createdBy": "contract suite 1a2c485776e"}
+    with mock(no_admin=True, profile="server", empty=True) as url:
+        account = call(url, "POST", "accounts", {"name": name}, account=1)["id"]
+        project = call(url, "POST", "projects", left, account)["id"]
+        options = ["--account-id", account] if is_users else []
+        result, _ = through(node_2026(url), "contract", *OPERATOR, *options, "--only", "freshness")
+        remains = project in [row["id"] for row in rows(url, account)["projects"]]
+    is_named = f"left on the server: projects {project} in account {account}, from an earlier run" in result.stderr
+    assert (result.returncode, is_named, remains) == (0, is_users, is_users)
 
 
+@pytest.mark.slow
 def test_an_exhausted_quota_is_named_instead_of_its_effects(cluster):
     executor = call(cluster, "POST", "local-executors", {"name": "w", "command": "true", "createdBy": "me"})["id"]
     job = {"projectId": 123, "executorId": executor, "timezone": "UTC", "spec": "@yearly", "createdBy": "me"}

@@ -265,7 +265,7 @@ def test_the_servers_input_files_are_not_replaced(cli, tmp_path, option, text):
     for name in ("input.json", "copy.json"):
         (tmp_path / name).write_text(text)
     (tmp_path / "link.json").symlink_to("input.json")
-    with Server(**{option: tmp_path / "input.json"}) as server:
+    with Server(now=NOW, **{option: tmp_path / "input.json"}) as server:
         server.world().advance(hours=1)
         for name in ("input.json", "link.json"):
             result = cli("save", name, "--url", server.url)

@@ -27,6 +27,7 @@ struct SaveCommand: ParsableCommand {
         let client = try remote.connect(refusingNewWorld: replacesFile ? "\(file) was not replaced" : nil)
         let (response, inputs) = try waitFor { try await client.recording() }
         if replacesFile, let source = output.identity.flatMap({ InputPaths.source(of: $0, in: inputs) }) {
+            try output.checkReplaceable()
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: it is the server's \(source). Choose another name.")
         }
