@@ -52,6 +52,21 @@ import WireJSON
         #expect(!test.differences.contains("reports-crash-server"))
     }
 
+    @Test(arguments: ["/jobs/1", "/accounts/123/feature"], Profile.allCases)
+    func theWarningReturnsWhenAPausedJobIsActiveAgain(path: String, profile: Profile) throws {
+        let test = try reported(["retryMax": 2], state: 2, ["executionVersion": 1], under: profile)
+        #expect(test.update(1, ["status": "inactive"]).status == 200)
+        let body: JSON = ["modifiedBy": "t", "projectId": 123, "status": "active", "featureId": 3]
+        #expect(test.call("PUT", path, body).status < 300)
+        #expect(test.differences.contains("reports-crash-server"))
+    }
+
+    @Test func aPullAfterTheReportOfAOneTimeJobAdvisesDeletingIt() throws {
+        let test = try reported(["spec": nil], state: 1, [:], under: .documented)
+        #expect(test.call("GET", "/local-executors/457/jobs").data == [])
+        #expect(test.warning("pull-lists-inactive-jobs")?["instead"]?.stringValue?.hasPrefix("Delete") == true)
+    }
+
     @Test(arguments: [("2025-12-01T08:00:00Z", true), ("2026-12-01T08:00:00Z", false)])
     func anInactiveOneTimeJobOfAnExportCountsAsFinishedOnceItHasStarted(start: JSON, warns: Bool) throws {
         let test = try TestWorld()

@@ -78,6 +78,40 @@ import WireJSON
         #expect(test.differences == ["runs-after-end-date"])
     }
 
+    /// The job's last run is on 3 January, and the real server would run it again on the 4th. A nil deletes the job.
+    @Test(
+        arguments: [
+            ("PT1H", [["endDate": "2027-01-05T09:00:00Z"]], nil),
+            ("P2DT12H", [["endDate": "2026-01-05T09:00:00Z"]], nil),
+            ("PT1H", [["endDate": "2026-01-06T20:00:00Z"]], "01-07"),
+            ("P2DT12H", [["endDate": "2026-01-03T22:00:00Z"]], "01-04"), ("PT1H", [["data": "new"]], "01-04"),
+            ("PT1H", [nil], nil), ("P3D", [nil], nil), ("P4D", [nil], "01-04"),
+            ("P2DT12H", [["status": "inactive"]], nil),
+            ("P2DT12H", [["status": "inactive"], ["status": "active"]], "01-04"),
+        ] as [(String, [JSONObject?], String?)])
+    func theWarningOfALateRunFollowsTheJob(after span: String, changes: [JSONObject?], day: String?) throws {
+        let test = try TestWorld()
+        let job = test.soundJob(["endDate": "2026-01-03T20:00:00Z"])
+        try test.advance(by: span)
+        for change in changes {
+            let response = change.map { test.update(job, $0) } ?? test.call("DELETE", "/jobs/1", ["deletedBy": "t"])
+            #expect(response.status < 300)
+        }
+        let expected = day.map { "the real server runs job 1 once more after its endDate, at 2026-\($0)T09:00:00Z" }
+        #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue == expected)
+    }
+
+    @Test func aWarningNamesAJobToWhichItStillApplies() throws {
+        let test = try TestWorld()
+        for _ in 1...2 { test.soundJob(["endDate": "2026-01-03T20:00:00Z"]) }
+        _ = test.world.takeDifferences()
+        test.call("DELETE", "/jobs/1", ["deletedBy": "t"])
+        #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue?.contains("job 2") == true)
+        #expect(test.world.takeDifferences().map(\.count) == [-2, 2])
+        test.call("DELETE", "/projects/123", ["deletedBy": "t"])
+        #expect(test.differences == [])
+    }
+
     @Test func aStartAtThePresentInstantWarnsUnderServerToo() throws {
         let test = try TestWorld {
             $0.profile = .server

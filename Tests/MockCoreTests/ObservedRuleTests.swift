@@ -44,6 +44,12 @@ import WireJSON
         #expect(test.differences == expected)
     }
 
+    @Test func aPausedJobThatIsStillQueuedIsNotForecast() throws {
+        let test = try server()
+        #expect(test.update(dailyJob(test), ["status": "inactive"]).status == 200)
+        #expect(test.control("POST", "clock/advance", ["by": "P3D", "dryRun": true]).json["fired"] == 0)
+    }
+
     @Test func featureThreeWarnsOfAFirstRunThatIsMadeUp() throws {
         let test = try TestWorld()
         _ = dailyJob(test, status: "inactive")

@@ -9,6 +9,10 @@ extension TestWorld {
         control("GET", "differences").json["differences"]?.arrayValue?.compactMap { $0["name"]?.stringValue } ?? []
     }
 
+    func warning(_ name: String) -> JSON? {
+        control("GET", "differences").json["differences"]?.arrayValue?.first { $0["name"]?.stringValue == name }
+    }
+
     /// Creates a job that runs alike under both profiles, and returns its ID.
     @discardableResult
     func soundJob(_ members: JSONObject = [:]) -> Int64 {

@@ -11,6 +11,11 @@ extension TestContext {
         for field in named {
             expectField(after[field]?.stringValue, before[field]?.stringValue, "the \(field) as it was:")
         }
-        compare(after, before, "a refused update to change nothing", response.source, except: named)
+        // A field that the server leaves out while it is empty must not appear either.
+        let row = JSONObject((after.objectValue?.keys ?? []).map { ($0, before.field($0)) })
+        let lost = (before.objectValue ?? [:]).filter { after[$0.key] == nil }
+        compare(
+            after, .object(JSONObject(row.members + lost)), "a refused update to change nothing", response.source,
+            except: named)
     }
 }

@@ -40,7 +40,7 @@ public final class Differences {
 
     /// The first difference with a name, and the number of times that the name was reported.
     public struct Entry: Sendable {
-        public let difference: Difference
+        public fileprivate(set) var difference: Difference
         public var count: Int
         /// The request log's ID of the first request that caused it, or nil if no request did.
         var request: Int64?
@@ -50,8 +50,8 @@ public final class Differences {
     /// All entries, including those whose count was withdrawn to zero.
     private var counted: [Entry] = [] { didSet { hasNews = true } }
     private var hasNews = false
-    /// The counts at the last call of `takeNews`, in the order of `counted`.
-    private var known: [Int] = []
+    /// `counted` at the last call of `takeNews`.
+    private var known: [Entry] = []
     /// The possible differences of the current request, or nil between requests.
     private var pending: [(difference: Difference, condition: Condition)]?
 
@@ -73,6 +73,7 @@ public final class Differences {
         if pending != nil {
             pending?.append((difference(), condition))
         } else if let index = counted.firstIndex(where: { $0.difference.name == name }) {
+            if counted[index].count == 0 { counted[index] = Entry(difference: difference(), count: 0, request: nil) }
             counted[index].count += 1
         } else {
             counted.append(Entry(difference: difference(), count: 1, request: nil))
@@ -83,6 +84,14 @@ public final class Differences {
     func withdraw(_ quirk: Quirk, count: Int) {
         guard let index = counted.firstIndex(where: { $0.difference.name == quirk.name }) else { return }
         counted[index].count = max(0, counted[index].count - count)
+    }
+
+    /// Gives a difference another example, because its first no longer applies.
+    func reword(_ quirk: Quirk, _ sentence: String) {
+        guard let index = counted.firstIndex(where: { $0.difference.name == quirk.name }) else { return }
+        let old = counted[index].difference
+        counted[index].difference = Difference(
+            name: old.name, pointer: old.pointer, sentence: sentence, instead: old.instead)
     }
 
     /// Runs `body`, and replaces the advice of every difference that it notes with `instead`.
@@ -129,7 +138,7 @@ public final class Differences {
     func add(_ others: [Entry]) {
         for other in others {
             if let index = counted.firstIndex(where: { $0.difference.name == other.difference.name }) {
-                counted[index].count += other.count
+                if counted[index].count == 0 { counted[index] = other } else { counted[index].count += other.count }
             } else {
                 counted.append(other)
             }
@@ -154,11 +163,15 @@ public final class Differences {
         hasNews = false
         var news: [Entry] = []
         for (index, entry) in counted.enumerated() {
-            let before = index < known.count ? known[index] : 0
+            var before = index < known.count ? known[index].count : 0
+            if before > 0, known[index].difference.sentence != entry.difference.sentence {
+                news.append(Entry(difference: known[index].difference, count: -before, request: nil))
+                before = 0
+            }
             guard entry.count != before else { continue }
             news.append(Entry(difference: entry.difference, count: entry.count - before, request: entry.request))
         }
-        known = counted.map(\.count)
+        known = counted
         return news
     }
 

@@ -682,7 +682,7 @@ extension Quirk {
                     + "other outcome of a one-time job with a nextExecutionTime. The official worker reports one-time "
                     + "jobs like that.",
                 instead: "Leave executionVersion out of the report. If you cannot, delete the job as soon as it is "
-                    + "reported.")
+                    + "reported. Pausing it helps only while it stays paused.")
         case .runningJobsAreRequeued:
             QuirkFacts(
                 [136], "Creating a job or adding feature 3 does not affect a run that is under way.",

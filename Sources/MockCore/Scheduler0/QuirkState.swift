@@ -13,6 +13,6 @@ struct QuirkState {
     var unreadUpdates: [Int64: Int] = [:]
     /// The one-time jobs that a report has made inactive, which it does not on the real server.
     var reportedJobs: Set<Int64> = []
-    /// For each warning that can be withdrawn, the jobs to which it still applies.
-    var warnedJobs: [Quirk: Set<Int64>] = [:]
+    /// The warnings that can be withdrawn, by the ID of their job.
+    var warnedJobs: [Quirk: [Int64: StandingWarnings.Warning]] = [:]
 }

@@ -43,7 +43,7 @@ struct ProgramFile {
         if word.last == UInt8(ascii: "\r") {
             return "its first line names the interpreter \(name); save the script with Unix line endings"
         }
-        return
-            "its first line names the interpreter \(name), which \(error == EACCES ? "cannot be run" : "does not exist")"
+        let exists = access(String(decoding: word, as: UTF8.self), F_OK) == 0
+        return "its first line names the interpreter \(name), which \(exists ? "cannot be run" : "does not exist")"
     }
 }

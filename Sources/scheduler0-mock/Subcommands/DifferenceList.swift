@@ -82,6 +82,10 @@ struct DifferenceList: ParsableCommand {
         response from the same date written in UTC, and `zulu-dates-are-local` warns of neither. This concerns the
         start, the end and the run times of the account's jobs. `--profile server` tells them apart.
 
+        `runs-after-end-date` and `reports-crash-server` predict what the real server will do later. They leave the
+        summary and strict mode if the job is deleted, paused or given a safe end before then. The header and the log
+        still show them.
+
         On a frozen clock, a new job may start at the present instant under both profiles. `past-dates-refused` then
         warns under both.
 

@@ -141,8 +141,10 @@ enum Jobs {
         if values.spec != stored.spec { try request.api.refuse(.specImmutable, .jobSpecImmutable, at: "/spec") }
         try store(values, modifiedBy: modifiedBy, at: change.date ?? request.now, id: id, request)
         let updated = try find(id, request)
-        try CrashWarnings(api: request.api, db: request.db)
-            .report(changeOf: stored, to: updated, isPause: body.status == JobStatus.inactive.rawValue)
+        // A reported one-time job is inactive already, but only in the mock.
+        let isPause = body.status == JobStatus.inactive.rawValue
+        if isPause { StandingWarnings(api: request.api).suspendAll(of: id) }
+        try CrashWarnings(api: request.api, db: request.db).report(changeOf: stored, to: updated, isPause: isPause)
         try RunWarnings(api: request.api, db: request.db).report(changeOf: stored, to: updated)
         let planner = Planner(api: request.api, db: request.db)
         if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
@@ -151,9 +153,7 @@ enum Jobs {
         }
         try planner.planChanged(job: id)
         let changed = try find(id, request)
-        if (changed.endDate, changed.timezone) != (stored.endDate, stored.timezone) {
-            try ScheduleWarnings(api: request.api).report(endOf: changed, request.db)
-        }
+        try ScheduleWarnings(api: request.api).report(endOf: changed, formerly: stored, request.db)
         return .success(changed.json(request.api.quirks))
     }
 
@@ -202,7 +202,6 @@ enum Jobs {
         let again = "the real server returns 204 for a job that is already deleted"
         let job = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
         if job.dateDeleted == nil { try RunWarnings(api: request.api, db: request.db).report(deletionOf: id) }
-        CrashWarnings(api: request.api, db: request.db).withdrawReports(of: id)
         try remove(id, by: deletedBy, request)
         return .noContent
     }
@@ -217,6 +216,8 @@ enum Jobs {
         try request.db.run(
             "UPDATE jobs SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])
         try Planner(api: request.api, db: request.db).unplan(job: id)
+        StandingWarnings(api: request.api).withdrawAll(of: id)
+        request.api.quirkState.reportedJobs.remove(id)
     }
 
     static func deleteAll(ofProject project: Int64, by deletedBy: String, _ request: Request) throws {

@@ -62,9 +62,17 @@ enum LocalExecutors {
         let active = try jobs("status = 'active' AND (end_date IS NULL OR end_date >= ?)")
         let total = try request.db.count(
             "SELECT COUNT(*) FROM jobs WHERE \(ofExecutor)", [executor, request.accountID])
+        guard total > active.count else { return active }
+        let api = request.api
+        let all = try api.quirkState.reportedJobs.isEmpty ? nil : jobs("? IS NOT NULL")
+        // Skipping inactive jobs does not help with these, because they are active on the real server.
+        if let job = all?.first(where: { $0.status != .active && api.quirkState.reportedJobs.contains($0.id) }) {
+            api.differences.advising(Quirk.reportedJobsStayActive.facts.instead) {
+                api.report(.pullListsInactiveJobs, "the real server lists the reported job \(job.id) again, as active")
+            }
+        }
         let more = "the real server also lists \(Int(total) - active.count) inactive or ended jobs"
-        guard total > active.count, request.api.isOnElseReport(.pullListsInactiveJobs, more) else { return active }
-        return try jobs("? IS NOT NULL")
+        return api.isOnElseReport(.pullListsInactiveJobs, more) ? try all ?? jobs("? IS NOT NULL") : active
     }
 
     private static func find(_ request: Request) throws -> StoredExecutor {

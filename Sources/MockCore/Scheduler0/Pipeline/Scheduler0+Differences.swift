@@ -24,15 +24,6 @@ extension Scheduler0 {
         _ = differences.isOnElseReport(quirk, of: [], when: .taken, at: pointer) { realBehaviour }
     }
 
-    /// Notes that a warning is about this job, so that `withdraw(_:of:)` can take it back.
-    func remember(_ quirk: Quirk, of job: Int64) { quirkState.warnedJobs[quirk, default: []].insert(job) }
-
-    /// Notes that a warning no longer applies to this job. It is withdrawn with the last of its jobs.
-    func withdraw(_ quirk: Quirk, of job: Int64) {
-        guard quirkState.warnedJobs[quirk]?.remove(job) != nil, quirkState.warnedJobs[quirk] == [] else { return }
-        differences.withdraw(quirk, count: .max)
-    }
-
     /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.
     func expects(_ quirk: Quirk) -> Bool { differences.switches[quirk.name] != false }
 

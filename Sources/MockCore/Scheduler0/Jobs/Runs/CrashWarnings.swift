@@ -10,7 +10,7 @@ struct CrashWarnings {
     let db: Database
 
     func report(changeOf old: StoredJob, to new: StoredJob, isPause: Bool) throws {
-        if isPause { withdrawReports(of: old.id) }
+        if isPause { api.quirkState.reportedJobs.remove(old.id) }
         if old.status == .inactive, new.status == .active { try report(activationOf: old, as: new) }
     }
 
@@ -27,6 +27,7 @@ struct CrashWarnings {
     }
 
     private func report(activationOf old: StoredJob, as new: StoredJob) throws {
+        if !hasEnded(new) { StandingWarnings(api: api).resume(.reportsCrashServer, of: new.id) }
         guard new.spec.isEmpty, !hasEnded(new), try !Planner(api: api, db: db).isLocal(executor: new.executorID)
         else { return }
         let crash = "the real server crashes at every start once the finished one-time job \(old.id) is active again"
@@ -51,15 +52,9 @@ struct CrashWarnings {
         guard job.status == .active || api.quirkState.reportedJobs.contains(job.id), !hasEnded(job) else { return }
         if job.spec.isEmpty { api.quirkState.reportedJobs.insert(job.id) }
         guard report.executionVersion > 0, let cause = fatalPart(of: report, job) else { return }
-        let crash = "the real server crashes at every later start"
-        api.warn(.reportsCrashServer, "\(crash), because job \(job.id) is reported with \(cause)")
-        api.remember(.reportsCrashServer, of: job.id)
-    }
-
-    /// The reports of a job that is deleted or paused crash nothing.
-    func withdrawReports(of job: Int64) {
-        api.quirkState.reportedJobs.remove(job)
-        api.withdraw(.reportsCrashServer, of: job)
+        let sentence = "the real server crashes at every later start, because job \(job.id) is reported with \(cause)"
+        api.warn(.reportsCrashServer, sentence)
+        StandingWarnings(api: api).remember(.reportsCrashServer, of: job.id, sentence)
     }
 
     private func fatalPart(of report: LocalExecutionReport, _ job: StoredJob) -> String? {

@@ -150,7 +150,8 @@ final class JobRuns: JobSource {
     }
 
     func planned(until limit: Instant) throws -> [Run<Job>] {
-        try selection.planned(until: limit, db, run)
+        // Under `idle-jobs-stay-idle` a paused job is still in the queue, but will not run.
+        try selection.planned(until: limit, db, run).filter { $0.job.isActive || !api.hasWidenedQuirks }
     }
 
     // MARK: Deciding

@@ -10,9 +10,10 @@ struct RunWarnings {
     /// Returns whether the mock makes that run too.
     @discardableResult
     func report(runOf job: Int64, afterEndAt run: Instant) -> Bool {
-        api.remember(.runsAfterEndDate, of: job)
-        return api.isOnElseReport(
-            .runsAfterEndDate, "the real server runs job \(job) once more after its endDate, at \(run)")
+        let sentence = "the real server runs job \(job) once more after its endDate, at \(run)"
+        if api.isOnElseReport(.runsAfterEndDate, sentence) { return true }
+        StandingWarnings(api: api).remember(.runsAfterEndDate, of: job, sentence, dueAt: run)
+        return false
     }
 
     func report(changeOf old: StoredJob, to new: StoredJob) throws {

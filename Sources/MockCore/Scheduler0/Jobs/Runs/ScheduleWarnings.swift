@@ -35,6 +35,19 @@ struct ScheduleWarnings {
         }
     }
 
+    /// Brings the warning about a job's end up to date after an update.
+    func report(endOf job: StoredJob, formerly old: StoredJob, _ db: Database) throws {
+        let isMoved = (job.endDate, job.timezone) != (old.endDate, old.timezone)
+        let isResumed = old.status == .inactive && job.status == .active
+        let standing = StandingWarnings(api: api)
+        // Without a further run before its end, the job keeps the one that the real server has queued.
+        if isMoved, Planner(api: api, db: db).possibleRun(of: job) != nil {
+            standing.withdraw(.runsAfterEndDate, of: job.id)
+        }
+        if isResumed, !api.differences.hasNoted(.idleJobsStayIdle) { standing.resume(.runsAfterEndDate, of: job.id) }
+        if isMoved || isResumed { try report(endOf: job, db) }
+    }
+
     /// Reports an endDate that a request has put between two runs. Observed: observed 7 (J2).
     func report(endOf job: StoredJob, _ db: Database) throws {
         let now = api.engine.clock.now
