@@ -5,7 +5,7 @@ import WireJSON
 
 /// Regressions that show only if an effect is read back, a sample is not the default, or an update has every rule.
 enum EffectMutations {
-    static let all: [Mutation] = runs + quota + batches + samples + rules + accounts
+    static let all: [Mutation] = runs + quota + batches + samples + rules + updates + accounts
 
     private static func mutation(
         _ name: String, _ scenario: String, _ operations: Set<String>, fails title: String, _ kind: Mutation.Kind
@@ -166,6 +166,46 @@ enum EffectMutations {
             "a new project's description may be blank", "projects", ["createProject"],
             fails: "a project with a blank description is refused",
             .sent { if $0["description"] == " " { $0["description"] = "d" } }),
+    ]
+
+    private static let updates: [Mutation] = [
+        mutation(
+            "an update trims the data", "jobs", ["updateJob"],
+            fails: "updateJob stores the everyday values of createJobs",
+            .sent {
+                $0["data"] = $0["data"].map {
+                    $0.stringValue?.last == "\t" ? .string(String($0.stringValue?.dropLast() ?? "")) : $0
+                }
+            }),
+        mutation(
+            "a null status activates a job", "jobs", ["updateJob"],
+            fails: "null and empty values change nothing in an update",
+            .sent { if $0["status"] == JSON.null { $0["status"] = "active" } }),
+        mutation(
+            "an update reads a local date as UTC", "jobs", ["updateJob"],
+            fails: "a change to a job with dates without offset is accepted",
+            .sent { if $0["startDate"] == "2098-01-01T09:00:00" { $0["startDate"] = "2098-01-01T09:00:00+00:00" } }),
+        mutation(
+            "an update does not compare a start with the stored end", "jobs", ["updateJob"],
+            fails: "a change to a start after its end is refused",
+            .sent { if $0["startDate"] == "2099-07-01T00:00:00Z" { $0["startDate"] = .none } }),
+        mutation(
+            "tags cannot be removed", "executors", ["updateExecutor"], fails: "an update can remove all tags",
+            .sent { if $0["tags"] == [] { $0["tags"] = ["c"] } }),
+        mutation(
+            "archived false archives", "credentials", ["updateCredential"],
+            fails: "an update with archived false brings a credential back",
+            .sent { if $0["archived"] == false { $0["archived"] = true } }),
+        mutation(
+            "an empty secret replaces the stored one", "webhooks", ["updateExecutor"],
+            fails: "a webhook has its executor's current secret",
+            .sent { if $0["webhookSecret"] == "" { $0["webhookSecret"] = " " } }),
+        mutation(
+            "the totals leave out the server's runs", "runs", ["getExecutionTotals"],
+            fails: "the totals count the runs of the log", .set(200, "/data/failed", 0)),
+        mutation(
+            "the date of a job's first run stays", "runs", ["listJobs"], fails: "a job has the date of its last run",
+            listed { $0.set("/lastExecutionDate", $0["startDate"]) }),
     ]
 
     private static let accounts: [Mutation] = [

@@ -80,6 +80,24 @@ def test_a_baseline_that_accepts_one_field_of_a_list_accepts_no_other(tmp_path):
         assert check({"tags": [], "webhookUrl": ""}) == 1
 
 
+def test_a_baseline_that_accepts_one_field_of_a_new_job_hides_no_later_check(tmp_path):
+    def check(update, *options):
+        def respond(request):
+            if (request.method, request.path) == ("POST", "/jobs"):
+                request.body = re.sub(rb'"timezoneOffset":-?\d+', b'"timezoneOffset":0', request.body)
+            if request.method == "PUT" and request.path.startswith("/jobs/"):
+                request.body = json.dumps(update | json.loads(request.body)).encode()
+            return request.send(url)
+
+        with gateway(respond) as front:
+            baseline = ["--baseline", tmp_path / "baseline.json", *options]
+            return run("contract", "--base-url", front.url, *KEY, "--only", "jobs", *baseline).returncode
+
+    with mock(no_admin=True) as url:
+        assert [check({}, "--write-baseline"), check({"status": "active"})] == [0, 1]
+    assert len(json.loads((tmp_path / "baseline.json").read_text())["accepted"]) == 1
+
+
 def test_absent_deprecated_paths_and_head_are_known_deviations_of_recorded_traffic(tmp_path):
     def check(requests, *options):
         entries = []

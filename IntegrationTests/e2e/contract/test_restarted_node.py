@@ -88,6 +88,17 @@ def test_the_user_can_go_on_anyway(cluster, tmp_path, profile, warns):
     assert (result.returncode, "could end the node" in result.stdout) == (0, warns), result.stdout + result.stderr
 
 
+@pytest.mark.parametrize("path", ["/cluster/dump/job-queues", "/jobs"])
+@pytest.mark.parametrize("failures, message", [(1, "another client"), (2, "could not be measured")])
+def test_a_measurement_that_fails_is_repeated_and_then_reported(cluster, path, failures, message):
+    node, errors = in_use(RestartedNode(node_2026(cluster), lead=30)), [envelope(500, "busy")] * failures
+    result, _ = through(
+        lambda request: errors.pop() if errors and request.path == path else node(request),
+        *["contract", *KEY, *SERVER, "--only", "projects"],
+    )
+    assert message in result.stderr
+
+
 def test_a_lead_over_200_is_a_warning(cluster):
     node = RestartedNode(node_2026(cluster), lead=250, age=100)
     result, requests = through(node, "contract", *OPERATOR, *SERVER, "--only", "projects")

@@ -17,6 +17,8 @@ struct TestContext: Sendable {
     let random: Mutexed<SeededGenerator>
     /// Whether the clients' exchanges are validated and reported.
     var isRecorded = true
+    /// The fields that were wrong when this context's row was created. They fail no further check.
+    private(set) var wrongFields: Set<Finding.Expectation.Subject> = []
     /// Is called after a check has failed, and may give it a finding that names the real cause.
     var explainFailure: (@Sendable () async -> Void)?
 
@@ -48,7 +50,12 @@ struct TestContext: Sendable {
         var failure: (any Error)?
         do { value = try await body() } catch { failure = error }
         if failure != nil, Task.isCancelled { throw Stop() }
-        let (changed, isSkipped) = recorder.state.withLock { ($0.seen.changedFields, $0.seen.skipReason != nil) }
+        var (changed, isSkipped) = recorder.state.withLock { ($0.seen.changedFields, $0.seen.skipReason != nil) }
+        changed.removeAll { wrongFields.contains($0.about) }
+        if let mismatch = failure as? Mismatch, wrongFields.contains(mismatch.about), changed.isEmpty {
+            recorder.skipCheck(because: "the field was already wrong in the new row")
+            isSkipped = true
+        }
         if failure != nil || !changed.isEmpty, !isSkipped { await explainFailure?() }
         var seen = recorder.endCheck()
         if skipsAbsentDeprecatedPath(operationID) { return nil }
@@ -74,6 +81,21 @@ struct TestContext: Sendable {
         progress(check)
         if check.outcome == .failed, options.failsFast { throw Stop() }
         return changed.isEmpty ? value : nil
+    }
+
+    /// Runs the check that creates the row of later checks, and returns the row with the context for those. They run
+    /// even if some of its fields are wrong, so that a baseline which accepts one field hides no other.
+    func checkCreation<Row: Sendable>(
+        _ name: String, _ operationID: String, _ body: () async throws -> Row
+    ) async throws(Stop) -> (row: Row, test: TestContext)? {
+        var (context, flawed): (TestContext, Row?) = (self, nil)
+        let row = try await check(name, operationID) {
+            let row = try await body()
+            context.wrongFields = Set(recorder.state.withLock { $0.seen.changedFields }.map(\.about))
+            if !context.wrongFields.isEmpty { flawed = row }
+            return row
+        }
+        return (row ?? flawed).map { ($0, context) }
     }
 
     func skip(_ name: String, _ operationID: String? = nil, because reason: String) {

@@ -3,8 +3,9 @@ import Scheduler0Client
 
 /// The lasting effects of a run on a real server. The verdict names them, whether it is GREEN or RED.
 struct Aftermath: Sendable {
-    /// Whether the node has ended, or was told to, at the last requests of `--may-harm`.
+    /// Whether the node has ended at the last requests of `--may-harm`.
     var hasEndedNode = false
+    private var hasResetRaft = false
     var hasExhaustedQuota = false
     private var hasCreatedJobs = false
     private var heldWorkers = 0
@@ -15,7 +16,7 @@ struct Aftermath: Sendable {
         case "createJobs", "scheduleFromPrompt": hasCreatedJobs = true
         // Observed: observed 8 (C5).
         case "backupDatabase", "backupDatabaseToFile", "restoreDatabase": heldWorkers += 1
-        case "resetRaft": hasEndedNode = true
+        case "resetRaft": hasResetRaft = true
         default: break
         }
     }
@@ -26,6 +27,8 @@ struct Aftermath: Sendable {
         if isMock { return remarks }
         if hasEndedNode {
             remarks.append("the last requests of --may-harm have ended the node")
+        } else if hasResetRaft {
+            remarks.append("--may-harm has reset Raft, which ends a real node")
         } else if hasCreatedJobs, end == Pace.silence || end?.hasPrefix("the gateway keeps") == true {
             remarks.append(QueueLead.possibleCause)
         }

@@ -9,6 +9,8 @@ struct RunEffects {
     let timeline: Timeline
     /// The jobs that are known to have run, as they were created.
     let jobs: [Job]
+    /// The IDs of those that are known to have run more than once.
+    let repeated: [Int64]
     private var test: TestContext { timeline.test }
 
     /// - Parameter finished: The jobs whose last run has been logged.
@@ -38,7 +40,7 @@ struct RunEffects {
                     ("executorId", { $0.executorID?.description }), ("retryMax", { String($0.retryMax ?? 0) }),
                     ("startDate", { $0.startDate?.instant?.rfc3339() }),
                     ("endDate", { $0.endDate?.instant?.rfc3339() }),
-                    ("createdBy", \.createdBy),
+                    ("createdBy", \.createdBy), ("timezoneOffset", { String($0.timezoneOffset ?? 0) }),
                 ]
                 for (name, value) in fields where value(row) != value(job) {
                     test.expectField("\(value(row) ?? "none") for job \(job.id)", "as before the run", name)
@@ -52,9 +54,13 @@ struct RunEffects {
                 throw test.skipped(because: "the server returns year 1 as the lastExecutionDate")
             }
             for job in rows {
+                let earliest = repeated.contains(job.id) ? timeline.start + .milliseconds(500) : timeline.date(-1)
                 try test.expect(
-                    job.lastExecutionDate?.instant.map { $0 >= timeline.date(-1) } == true,
-                    "a run in lastExecutionDate", found: "\(job.lastExecutionDate?.text ?? "none") for job \(job.id)")
+                    job.lastExecutionDate?.instant.map { $0 >= earliest } == true,
+                    "the latest run in lastExecutionDate",
+                    found:
+                        "\(job.lastExecutionDate?.text ?? "none") for job \(job.id), which started at \(timeline.start)"
+                )
             }
         }
     }

@@ -96,6 +96,7 @@ enum RunJobs: CaseIterable, Sendable {
             let offset = (5 * 60 + 45) * 60
             often.spec = timeline.spec(at: Self.thinningOut, naming: [.minute, .hour], offset: offset)
             often.timezone = "Asia/Kathmandu"
+            often.timezoneOffset = Int64(offset)
             often.startDate = Timestamp(text: timeline.start.rfc3339(offsetSeconds: offset))
             often.endDate = often.endDate?.instant.map { Timestamp(text: $0.rfc3339(offsetSeconds: offset)) }
             return [often]

@@ -155,11 +155,13 @@ struct RunScenario: Sendable {
 
     private func checkEffects() async throws(Stop) {
         func ran(_ kinds: RunJobs...) -> [Job] { kinds.flatMap { all($0) }.filter { log.runCount(of: $0) > 0 } }
-        let effects = RunEffects(timeline: timeline, jobs: ran(.oneTime, .cron, .interval, .zoned, .ending))
+        let effects = RunEffects(
+            timeline: timeline, jobs: ran(.oneTime, .cron, .interval, .zoned, .ending),
+            repeated: all(.cron).filter { log.runCount(of: $0) > 2 }.map(\.id))
         try await effects.checkEnd(of: ran(.oneTime, .batch), "a one-time job is inactive after its run")
         try await effects.checkEnd(of: ran(.ending), "a recurring job is inactive after its endDate")
         try await test.check("a job stays active until its endDate", "listJobs") {
-            let stopped = try await effects.stored(ran(.cron)).first { $0.status != .active }
+            let stopped = try await effects.stored(ran(.cron)).first { $0.status == .inactive }
             guard .now < timeline.localTime(of: RunJobs.lastSecond - 2) else {
                 throw test.skipped(because: "the log was so slow that the job has ended")
             }
@@ -176,6 +178,20 @@ struct RunScenario: Sendable {
             throw log.mismatch("plans with different uniqueIds", found: "\(count) for job \(job.id)")
         }
         try await effects.checkUse(of: quota)
+        try await test.check("the totals count the runs of the log", "getExecutionTotals") {
+            func logged() async throws -> Int64 {
+                // The rows' IDs have a check of their own.
+                defer { test.recorder.ignore(cause: Cause.emptyUniqueID) }
+                return try await test.client.listExecutions(.init(limit: 1, state: .failed)).total
+            }
+            let before = try await logged()
+            let failed = try await test.poll(deadline: test.shortDeadline) {
+                try await test.client.getExecutionTotals().failed
+            } until: {
+                $0 >= before
+            }
+            try test.expect(failed >= before, "at least the \(before) failures of the log", found: failed)
+        }
     }
 
     private func checkIdentity() async throws(Stop) {

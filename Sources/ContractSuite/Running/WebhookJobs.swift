@@ -60,8 +60,9 @@ enum WebhookJobs: String, CaseIterable, Sendable {
     /// Gives the executor `updated` its values. Its jobs exist by then, so a server that has copied the old ones fails.
     private func correctExecutor(_ id: Int64, _ inbox: WebhookInbox, _ test: TestContext) async throws {
         try await update(id, ["webhookMethod": .string(method), "webhookSecret": .string(secret(test) ?? "")], test)
-        // This update leaves the secret out, which must keep it.
+        // These updates leave the secret out or empty, which must keep it.
         try await update(id, ["webhookMethod": .string(method), "webhookUrl": .string(inbox.url(of: self))], test)
+        try await update(id, ["webhookSecret": ""], test)
     }
 
     private func update(_ id: Int64, _ fields: JSONObject, _ test: TestContext) async throws {

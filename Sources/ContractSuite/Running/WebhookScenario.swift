@@ -166,7 +166,9 @@ struct WebhookScenario: Sendable {
         func called(_ kinds: WebhookJobs...) -> [Job] {
             kinds.flatMap { jobs[$0] ?? [] }.filter { !webhooks(of: $0).isEmpty }
         }
-        let effects = RunEffects(timeline: timeline, jobs: called(.post, .aggregating, .recurring))
+        let effects = RunEffects(
+            timeline: timeline, jobs: called(.post, .aggregating, .recurring),
+            repeated: called(.recurring).filter { attemptCount($0) > 2 }.map(\.id))
         try await effects.checkEnd(of: called(.post, .aggregating), "a one-time job is inactive after its success")
         try await effects.checkEnd(
             of: called(.failing).filter { $0.retryMax == 1 }, "a one-time job is inactive after its last retry")

@@ -18,6 +18,8 @@ final class QueueLead {
     /// The jobs of a queue row of this age are taken to be idle.
     private static let idleSeconds: Int64 = 60
 
+    private typealias Row = (id: Int64, date: Instant?)
+
     private let test: TestContext
     private var job: JobCreate?
     private var hasFailed = false
@@ -26,9 +28,7 @@ final class QueueLead {
 
     /// Brings the lead to 0, if it can be measured. It throws if another client creates jobs meanwhile.
     func catchUp() async throws(CouldNotRun) {
-        guard let admin = test.callers.admin, (try? await admin.listNodes())?.count == 1,
-            let newest = await newestRow(), let task = await lower(), newest.id > task.id
-        else { return }
+        guard let (newest, task) = await measure(), newest.id > task.id else { return }
         var lead = newest.id - task.id
         let age = newest.date.flatMap { date in task.dateCreated?.instant.map { ($0 - date).milliseconds / 1_000 } }
         let seconds = Self.idleSeconds - min(max(age ?? 0, 0), Self.idleSeconds)
@@ -36,7 +36,7 @@ final class QueueLead {
         if seconds > 0 { test.options.inform("\(state); waiting \(seconds) s, until no job of it should be running") }
         let end = ContinuousClock.now + .seconds(seconds)
         while lead > 0, !Task.isCancelled {
-            if let row = await newestRow(), row.id > newest.id {
+            if let row = try? await newestRow(), row.id > newest.id {
                 let reason = "\(state), and another client is creating jobs, so this run could end the node"
                 guard !test.options.mayHarm else { return warn(reason) }
                 throw CouldNotRun(
@@ -52,25 +52,47 @@ final class QueueLead {
         }
     }
 
+    /// Returns the newest row, and the task of an inactive job that is created after it was read.
+    private func measure() async -> (Row, AsyncTask)? {
+        guard let admin = test.callers.admin, test.recorder.state.withLock({ $0.withheld.isEmpty }) else { return nil }
+        do {
+            guard try await Self.twice({ try await admin.listNodes() }).count == 1, let newest = try await newestRow()
+            else { return nil }
+            if let task = await lower() { return (newest, task) }
+        } catch let error as Scheduler0Error where [403, 404].contains(error.status) {
+            return nil
+        } catch {
+            // The warning follows.
+        }
+        if !Task.isCancelled { warn("the lead of the job queue could not be measured, so a restarted node can end") }
+        return nil
+    }
+
     /// Creates one inactive job, and returns its task. It returns nil if that fails, and for the mock.
     @discardableResult
     func lower() async -> AsyncTask? {
         guard !hasFailed, !test.permissions.isMock, test.options.guardsRestartedNode else { return nil }
-        do {
+        let task = try? await Self.twice {
             var job = if let job { job } else { try await JobFixture(test).job() }
             job.status = .inactive
             self.job = job
             return try await test.finishedTask(test.submit([job], by: test.client), by: test.client)
-        } catch {
-            hasFailed = true
-            return nil
         }
+        hasFailed = task == nil
+        return task
     }
 
-    private func newestRow() async -> (id: Int64, date: Instant?)? {
-        let rows = (try? await test.callers.admin?.dumpJobQueues())?.arrayValue ?? []
-        return rows.compactMap { row in row["id"]?.intValue.map { (id: $0, date: row["dateCreated"]?.instant) } }
-            .max { $0.id < $1.id }
+    /// Returns nil if the queue has no row, and throws if the rows cannot be read.
+    private func newestRow() async throws -> Row? {
+        let dump = try await Self.twice { try await test.callers.admin?.dumpJobQueues() ?? .null }
+        let rows = try test.require(dump.isNull ? [] : dump.arrayValue, "a list").map { row in
+            (id: try test.require(row["id"]?.intValue, "an id"), date: row["dateCreated"]?.instant)
+        }
+        return rows.max { $0.id < $1.id }
+    }
+
+    private static func twice<Value>(_ work: () async throws -> Value) async throws -> Value {
+        do { return try await work() } catch { return try await work() }
     }
 
     private func warn(_ text: String) {

@@ -22,7 +22,7 @@ enum CredentialScenario {
 
     private static func life(_ test: TestContext) async throws(Stop) {
         let client = test.client
-        let made = try await test.check("a new credential comes with its secret", "createCredential") {
+        let creation = try await test.checkCreation("a new credential comes with its secret", "createCredential") {
             let before = try await client.listCredentials(.init(limit: 1)).total
             let made = try await create(test, [.read, .execute])
             try test.expectEqual(try await client.listCredentials(.init(limit: 1)).total, before + 1, "a total of")
@@ -36,7 +36,7 @@ enum CredentialScenario {
             try expectLife(of: made, .days(90), "a life of 90 days in ms:", test)
             return made
         }
-        guard let made else { return }
+        guard let (made, test) = creation else { return }
         try await test.check("a credential can be read back, without its secret", "getCredential") {
             let read = try await client.getCredential(made.id)
             test.expectField(read.apiKey, made.apiKey, "the key")
@@ -66,6 +66,12 @@ enum CredentialScenario {
             let back = try await client.updateCredential(made.id, .init(modifiedBy: "contract suite"))
             try test.expectEqual(back.archived, false, "archived")
             try test.expect(try await listed(made.id, test), "credential \(made.id) in the list")
+        }
+        try await test.check("an update with archived false brings a credential back", "updateCredential") {
+            for archived in [true, false] {
+                _ = try await client.updateCredential(made.id, .init(modifiedBy: "contract suite", archived: archived))
+            }
+            try test.expectEqual(await client.getCredential(made.id).archived, false, "archived")
         }
         try await test.check("an updated credential still authenticates, and has a dateModified", "updateCredential") {
             let read = try await client.getCredential(made.id)

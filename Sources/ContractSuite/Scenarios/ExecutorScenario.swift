@@ -27,7 +27,7 @@ enum ExecutorScenario {
             name: test.unique(), type: .webhookURL, createdBy: test.author, description: "calls a hook",
             tags: ["a", "b"], webhookURL: "\(TestContext.deadURL)/hook", webhookMethod: "POST", webhookSecret: secret,
             payloadAggregation: true)
-        let made = try await test.check("a webhook executor comes with its secret", "createExecutor") {
+        let creation = try await test.checkCreation("a webhook executor comes with its secret", "createExecutor") {
             let before = try await client.listExecutors(.init(limit: 1)).total
             let made = try await create(asked, test)
             try test.expectEqual(try await client.listExecutors(.init(limit: 1)).total, before + 1, "a total of")
@@ -35,7 +35,7 @@ enum ExecutorScenario {
             compare(made, asked, test)
             return made
         }
-        guard let made else { return }
+        guard let (made, test) = creation else { return }
         try await test.check("an executor can be read back, without its secret", "getExecutor") {
             let read = try await client.getExecutor(made.id)
             compare(read, asked, test)
@@ -80,6 +80,13 @@ enum ExecutorScenario {
         }
         try await test.check("an update without webhookUrl is stored, and keeps the URL", "updateExecutor") {
             try expectChanged(await client.getExecutor(made.id))
+        }
+        try await test.check("an update can remove all tags", "updateExecutor") {
+            let body: JSON = ["name": "renamed", "type": "webhook_url", "tags": [], "modifiedBy": "changer"]
+            let response = try await test.raw("PUT", "/executors/\(made.id)", body)
+            test.recorder.ignoreReturnedRow()
+            try test.expect(response, status: 200)
+            try test.expectEqual(await client.getExecutor(made.id).tags, [], "tags")
         }
         try await test.check("a change without modifiedBy is refused", "updateExecutor") {
             let body: JSON = ["name": "no", "type": "webhook_url"]

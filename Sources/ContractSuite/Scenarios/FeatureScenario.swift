@@ -96,6 +96,14 @@ enum FeatureScenario {
             _ = try await admin.addAllFeaturesToAccount(id)
             try test.expectEqual(await admin.getExecutionCount(id).executionCount, before + 100_000, "executions")
         }
+        try await test.check("adding executions leaves an inactive job inactive", "increaseExecutionCount") {
+            var job = try await JobFixture(test).job()
+            job.status = .inactive
+            let id = try test.require(await test.made(by: test.client, [job]).first, "a job").id
+            let before = try await test.client.getJob(id).status
+            _ = try await admin.increaseExecutionCount(test.home.account, by: 1)
+            try test.expectEqual(await test.client.getJob(id).status, before, "status")
+        }
         try await test.check("feature 1 allows 15 retries", "createJobs") {
             let home = test.home.account
             var job = try await JobFixture(test).job()
@@ -106,7 +114,11 @@ enum FeatureScenario {
                     try await admin.removeFeatureFromAccount(home, featureID: 1)
                 }
             }
-            try test.expectEqual(await test.made(by: test.client, [job]).first?.retryMax, 15, "retryMax")
+            let made = try await test.made(by: test.client, [job]).first
+            try test.expectEqual(made?.retryMax, 15, "retryMax")
+            let update = JobUpdate(modifiedBy: test.author, projectID: job.projectID, retryMax: 14)
+            try test.expectEqual(
+                await test.client.updateJob(made?.id ?? 0, update).retryMax, 14, "the updated retryMax")
         }
         try await test.check("feature 2 allows data of 1 MB", "createJobs") {
             let home = test.home.account
@@ -121,6 +133,9 @@ enum FeatureScenario {
             _ = try await admin.addFeatureToAccount(home, featureID: 2)
             let made = try await test.made(by: test.client, [large])
             try test.expectEqual(made.first?.data?.utf8.count, 100_000, "bytes of data:")
+            let data = String(repeating: "y", count: 4_000)
+            _ = try await test.client.updateJob(
+                made.first?.id ?? 0, JobUpdate(modifiedBy: test.author, projectID: fixture.project, data: data))
             try await admin.removeFeatureFromAccount(home, featureID: 2)
             try await test.refused(400, "100000") { () throws(Scheduler0Error) in
                 try await test.client.createJobs([large])

@@ -23,10 +23,10 @@ enum JobScenario {
             projectID: fixture.project, timezone: "Europe/Berlin", executorID: fixture.executorID, spec: "30 9 * * 1",
             data: "{\"a\":\"<b>\"}", startDate: "2097-01-01T10:00:00+01:00", endDate: "2098-01-01T10:00:00+01:00",
             timezoneOffset: 3600, retryMax: 2, status: .active, createdBy: test.author)
-        let made = try await test.check("a job is made by a task", "createJobs") {
+        let creation = try await test.checkCreation("a job is made by a task", "createJobs") {
             try await create(asked, test)
         }
-        guard let made else { return }
+        guard let (made, test) = creation else { return }
         try await test.check("a job can be read back", "getJob") {
             let read = try await client.getJob(made.id)
             compare(read, asked, test)

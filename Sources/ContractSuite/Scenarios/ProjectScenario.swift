@@ -8,7 +8,7 @@ enum ProjectScenario {
     static let scenario = Scenario("projects", "create, read, change and delete projects") { test async throws(Stop) in
         let client = test.client
         let name = test.unique()
-        let made = try await test.check("a project can be made", "createProject") {
+        let creation = try await test.checkCreation("a project can be made", "createProject") {
             let before = try await client.listProjects(.init(limit: 1)).total
             let made = try await client.createProject(
                 ProjectCreate(name: name, description: "<first> & \"ünïcode\" 漢字 🙂", createdBy: test.author))
@@ -22,7 +22,7 @@ enum ProjectScenario {
             try test.expectEqual(try await client.listProjects(.init(limit: 1)).total, before + 1, "a total of")
             return made
         }
-        guard let made else { return }
+        guard let (made, test) = creation else { return }
         try await test.check("a project can be read back", "getProject") {
             let read = try await client.getProject(made.id)
             test.expectField(read.name, name, "name")

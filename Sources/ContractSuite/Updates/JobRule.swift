@@ -1,3 +1,5 @@
+import CivilTime
+import Scheduler0API
 import WireJSON
 
 /// A rule of a job's fields, which holds for its creation and for its update.
@@ -19,6 +21,9 @@ struct JobRule {
         let sent = fields.compactMap { name, value in value.map { (key: name, value: $0) } }
         return sent.count == fields.count ? JSONObject(sent.sorted { $0.key < $1.key }) : nil
     }
+
+    /// The end of the valid job from which each rule differs.
+    static let end: Timestamp = "2099-06-01T00:00:00Z"
 
     static let invalid: [JobRule] = [
         refused("a spec that is not cron", "spec", "every now and then", "every now and then")
@@ -45,6 +50,7 @@ struct JobRule {
             .update("a foreign executor", 403, "executor"),
         refused("an end before its start", "endDate", "2097-01-01T00:00:00Z", "end date")
             .update("an end before the start", 400, "end date"),
+        refused("a start after its end", "startDate", "2099-07-01T00:00:00Z", "end date"),
         JobRule(
             title: "neither spec nor start", fields: ["spec": .none, "startDate": .none], status: 400, word: "startDate"
         ),
@@ -91,7 +97,7 @@ struct JobRule {
         var job: JSONObject = [
             "projectId": .int(fixture.project), "timezone": "UTC",
             "executorId": fixture.executorID.map(JSON.int) ?? .null, "spec": "@daily",
-            "startDate": "2099-01-01T00:00:00Z", "createdBy": .string(test.author),
+            "startDate": "2099-01-01T00:00:00Z", "endDate": .string(Self.end.text), "createdBy": .string(test.author),
         ]
         if !isActive { job["status"] = "inactive" }
         for (field, value) in fields.sorted(by: { $0.key < $1.key }) { job[field] = value }
@@ -105,6 +111,9 @@ struct JobRule {
             switch field {
             case "spec": test.expectField(job.field(field).stringValue, value.stringValue, "the spec as it was given:")
             case "status": test.expectField(job.field(field).stringValue, value.stringValue, field)
+            case "startDate" where value.instant == nil:
+                let zone = fields["timezone"]??.stringValue.flatMap { Zone(identifier: $0) } ?? .utc
+                test.expectField(job.field(field).instant, Instant(text: value.stringValue ?? "", in: zone), field)
             case "retryMax": test.expectField(job.field(field), value, field)
             case "data": test.expectField(job[field]?.stringValue?.utf8.count, value.stringValue?.utf8.count, "bytes:")
             default: break

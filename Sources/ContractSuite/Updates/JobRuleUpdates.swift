@@ -28,6 +28,19 @@ final class JobRuleUpdates {
                 try await expectRefusal(of: fields, by: "changer", status: update.status, update.word)
             }
         }
+        try await test.check("null and empty values change nothing in an update", "updateJob") {
+            let path = try await job()
+            let before = try await test.raw("GET", path).data
+            for fields in [["data": .null, "endDate": .null, "retryMax": .null, "status": .null], ["data": ""]]
+                as [JSONObject]
+            {
+                let response = try await test.raw("PUT", path, .object(body(fields, by: "changer")))
+                // Whether they are accepted has a check of its own.
+                guard response.status == 200 else { continue }
+                let after = try await test.raw("GET", path).data
+                for field in fields.keys { test.expectField(after.field(field), before.field(field), field) }
+            }
+        }
         for rule in JobRule.valid {
             guard let fields = rule.sentFields, canChangeSpec || fields["spec"] == nil else { continue }
             try await test.check("a change to a job \(rule.title) is accepted", "updateJob") {
@@ -61,6 +74,8 @@ final class JobRuleUpdates {
         if let intactJob { return intactJob }
         var job = fixture.job(data: "first")
         job.status = .inactive
+        job.endDate = JobRule.end
+        job.retryMax = 2
         let path = "/jobs/\(try test.require(await test.made(by: test.client, [job]).first, "a job").id)"
         intactJob = path
         return path

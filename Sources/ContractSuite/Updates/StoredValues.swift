@@ -2,7 +2,8 @@ import ContractReport
 import Scheduler0API
 import WireJSON
 
-/// Creates a row with values such as users send, and expects to read each of them back unchanged.
+/// Creates a row with values such as users send, and expects to read each of them back unchanged, also after an update
+/// that sends them again.
 struct StoredValues {
     private let test: TestContext
     private let operationID: String
@@ -61,15 +62,32 @@ struct StoredValues {
     }
 
     func check() async throws(Stop) {
-        let stored = try await test.check("\(operationID) accepts everyday values", operationID) {
-            try await test.expect(test.raw("GET", create(.object(values))), status: 200).data
+        let created = try await test.check("\(operationID) accepts everyday values", operationID) {
+            let path = try await create(.object(values))
+            return (path: path, row: try await test.expect(test.raw("GET", path), status: 200).data)
         }
-        guard let stored else { return }
+        guard let (path, stored) = created else { return }
         for (field, value) in values where field != "createdBy" {
             try await test.check("\(operationID) stores \(field) as it was sent", operationID) {
                 try test.expect(
                     stored[field] == value, "the \(field) that was sent", found: stored.field(field),
                     about: .value(field))
+            }
+        }
+        let update =
+            "update\(path.dropFirst().prefix(1).uppercased())\(path.dropFirst(2).prefix { $0 != "/" }.dropLast())"
+        try await test.check("\(update) stores the everyday values of \(operationID)", update) {
+            var body = JSONObject(values.filter { $0.key != "createdBy" } + [("modifiedBy", "changer")])
+            // The real server needs these in each update.
+            for field in ["projectId", "type"] { body[field] = stored[field] }
+            let response = try await test.raw("PUT", path, .object(body))
+            test.recorder.ignoreReturnedRow()
+            try test.expect(response, status: 200)
+            let updated = try await test.expect(test.raw("GET", path), status: 200).data
+            for (field, value) in values where stored[field] == value {
+                test.expectField(
+                    updated.field(field) == value ? "as it was sent" : updated.field(field).text, "as it was sent",
+                    field)
             }
         }
     }
