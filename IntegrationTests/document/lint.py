@@ -22,6 +22,7 @@ RESPONSE_EXTENSIONS = {"x-provoked-by", "x-only-validated"}
 # A misspelt keyword would check nothing, so only these may be used.
 SCHEMA_KEYWORDS = {
     "$ref",
+    "x-documented",
     "deprecated",
     "type",
     "enum",
@@ -224,7 +225,7 @@ def keywords_are_known(document):
     for place, schema in schemas(document):
         for inner, subschema in subschemas(schema, place):
             if isinstance(subschema, dict):
-                for key in set(subschema) - SCHEMA_KEYWORDS:
+                for key in {*subschema, *subschema.get("x-documented", {})} - SCHEMA_KEYWORDS:
                     yield inner, f"unknown schema keyword {key!r}"
                 for name in set(subschema.get("required", [])) - set(subschema.get("properties", {})):
                     if "properties" in subschema:

@@ -61,6 +61,14 @@ import WireJSON
         #expect(test.differences.contains("reports-crash-server"))
     }
 
+    @Test func theReportOfAPausedJobWarnsWhenItIsResumed() throws {
+        let test = try reported(
+            ["retryMax": 2, "status": "inactive"], state: 2, ["executionVersion": 1], under: .server)
+        #expect(test.differences == [])
+        #expect(test.update(1, ["status": "active"]).status == 200)
+        #expect(test.differences == ["reports-crash-server"])
+    }
+
     @Test func aPullAfterTheReportOfAOneTimeJobAdvisesDeletingIt() throws {
         let test = try reported(["spec": nil], state: 1, [:], under: .documented)
         #expect(test.call("GET", "/local-executors/457/jobs").data == [])

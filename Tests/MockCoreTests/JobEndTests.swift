@@ -88,6 +88,7 @@ import WireJSON
             ("PT1H", [nil], nil), ("P3D", [nil], nil), ("P4D", [nil], "01-04"),
             ("P2DT12H", [["status": "inactive"]], nil),
             ("P2DT12H", [["status": "inactive"], ["status": "active"]], "01-04"),
+            ("P2DT21H", [["endDate": "2026-01-05T09:00:00Z"]], "01-04"),
         ] as [(String, [JSONObject?], String?)])
     func theWarningOfALateRunFollowsTheJob(after span: String, changes: [JSONObject?], day: String?) throws {
         let test = try TestWorld()
@@ -99,6 +100,17 @@ import WireJSON
         }
         let expected = day.map { "the real server runs job 1 once more after its endDate, at 2026-\($0)T09:00:00Z" }
         #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue == expected)
+    }
+
+    @Test(arguments: [("P2DT12H", true), ("P1DT12H", false)])
+    func aJobThatIsResumedAfterItsEndWarnsUnlessItHasMissedARun(pausedAfter span: String, warns: Bool) throws {
+        let test = try TestWorld()
+        let job = test.soundJob(["endDate": "2026-01-03T20:00:00Z"])
+        try test.advance(by: span)
+        #expect(test.update(job, ["status": "inactive"]).status == 200)
+        try test.advance(by: warns ? "PT9H" : "P1DT9H")
+        #expect(test.update(job, ["status": "active"]).status == 200)
+        #expect(test.differences.contains("runs-after-end-date") == warns)
     }
 
     @Test func aWarningNamesAJobToWhichItStillApplies() throws {

@@ -149,7 +149,7 @@ def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tm
             return envelope(400, "deletedBy is required") if is_hit else request.send(url)
 
         with gateway(respond) as front:
-            assert "1. BREACH jobs can be deleted: " in contract(front.url, "jobs", *baseline).stdout
+            assert ". BREACH jobs can be deleted: " in contract(front.url, "jobs", *baseline).stdout
 
 
 def test_the_fields_of_an_update_come_from_the_document(tmp_path):

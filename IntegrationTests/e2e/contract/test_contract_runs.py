@@ -29,7 +29,9 @@ def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_pat
         assert result.returncode == 0 and f" 0 failed, {deviations} skipped" in result.stdout, result.stdout
         assert ("not checked: whether jobs run" in result.stdout) == (scenario == "webhooks")
         batches = [json.loads(r.body) for r in front.requests if (r.method, r.path) == ("POST", "/jobs")]
-        for job in chain(*batches):
+        active = [job for job in chain(*batches) if job.get("status") != "inactive"]
+        assert active
+        for job in active:
             start, end = (datetime.fromisoformat(job[name]) for name in ("startDate", "endDate"))
             assert end - start < timedelta(minutes=1)
 

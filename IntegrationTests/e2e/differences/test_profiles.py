@@ -110,17 +110,22 @@ def run(server, steps, settings):
         send("PUT", "__admin/settings", settings)
         assert send("POST", "api/v1/executors", {**HOOK, "description": "d"})[1]["data"]["id"] == 457
         assert send("POST", "api/v1/local-executors", {"name": "l", "command": "true", **AUTHOR})[0] == 201
-        seen = []
+        seen, deleted = [], set()
         for step in [*steps, ("GET", "api/v1/executions?limit=1000"), ("GET", "api/v1/jobs")]:
             status, content = send(*step)
             if "analytics" in step[1] and status == 200 and not any(map(has_rows, content["data"]["points"])):
                 content = "no rows"
+            # An invalid update of a deleted job is rejected by both profiles, so nothing warns that the job comes back.
+            if step[0] == "PUT" and step[1] in deleted and status in (400, 404):
+                status = 404
+            if (step[0], status) == ("DELETE", 204):
+                deleted.add(step[1])
             # When both profiles reject a request with the same status, the message is not a difference.
             seen.append((step, status, content if status < 400 and step[1].startswith("api/") else None))
         webhooks = send("GET", "__admin/sinks/hook?limit=1000")[1]["received"]
         seen.append(sorted(json.dumps([webhook["at"], webhook["body"]]) for webhook in webhooks))
         listed = {entry["name"] for entry in send("GET", "__admin/differences")[1]["differences"]}
-        return seen, listed | (in_headers & {"executor-update-answers-first"})
+        return seen, listed | (in_headers & {"executor-update-answers-first", "runs-after-end-date"})
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("PROFILE_SCENARIOS", "70"))))

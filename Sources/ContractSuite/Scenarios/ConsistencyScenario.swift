@@ -111,8 +111,12 @@ enum ConsistencyScenario {
             guard let row = result.row, row[change.key] == change.value else {
                 throw test.skipped(because: "the list does not show the update")
             }
-            // A field that the list leaves out is the subject of the schema, and of the row's own scenario.
-            test.compare(result.after, row, "the same value in the list and the row", result.list)
+            // A list may write a date with another precision. A field that it leaves out is the subject of the schema,
+            // and of the row's own scenario.
+            let dates = (row.objectValue?.keys ?? []).filter {
+                test.areClose(row[$0]?.instant, result.after[$0]?.instant)
+            }
+            test.compare(result.after, row, "the same value in the list and the row", result.list, except: dates)
         }
         try await test.check("\(operation) returns the updated row", operation) {
             let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))

@@ -5,7 +5,7 @@ import ContractReport
 struct ListedJob {
     /// The descriptions of why a job has no next run. Each has a full form and a short one for a terminal.
     private static let reasons = [
-        "inactive": ("inactive", "inactive"), "ended": ("no run left before its end date", "ended"),
+        "inactive": ("inactive", "inactive"), "ended": ("its end date comes before its next run", "ended"),
         "completed": ("completed", "completed"), "quota": ("execution quota used up", "no quota"),
         "impossible": ("the date never occurs", "impossible"), "no_lease": ("no local executor is pulling", "no lease"),
         "idle-jobs-stay-idle": ("it left the queue while inactive (quirk idle-jobs-stay-idle)", "idle-jobs-stay-idle"),

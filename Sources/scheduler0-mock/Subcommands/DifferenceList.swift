@@ -78,13 +78,16 @@ struct DifferenceList: ParsableCommand {
         years or the time until its endDate. So does the warning about an endDate between two runs, which a seed's job
         gets only when it ends.
 
+        An update of a deleted job gets no warning if the real server also rejects it, although its status may not be 404.
+
         The default profile returns dates in UTC. It therefore cannot tell a date that a client has copied from a
         response from the same date written in UTC, and `zulu-dates-are-local` warns of neither. This concerns the
         start, the end and the run times of the account's jobs. `--profile server` tells them apart.
 
         `runs-after-end-date` and `reports-crash-server` predict what the real server will do later. They leave the
         summary and strict mode if the job is deleted, paused or given a safe end before then. The header and the log
-        still show them.
+        still show them, and they return if the job is resumed. The mock does not remember a worker's reports for this
+        across a restart, a loaded state or a restored snapshot.
 
         On a frozen clock, a new job may start at the present instant under both profiles. `past-dates-refused` then
         warns under both.

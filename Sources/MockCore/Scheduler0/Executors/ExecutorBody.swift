@@ -44,10 +44,12 @@ struct ExecutorBody {
         if !name.isEmpty, name.trimmed.isEmpty {
             try api.refuse(.newExecutorsAreTrimmed, .executorFieldRequired("executor name is required"), at: "/name")
         }
-        if name != name.trimmed, api.markTriggered(.newExecutorsAreTrimmed) { name = name.trimmed }
-        let message = "the real server removes the white space around webhookUrl"
-        if webhookURL != webhookURL.trimmed, api.isOnElseReport(.newExecutorsAreTrimmed, at: "/webhookUrl", message) {
-            webhookURL = webhookURL.trimmed
+        for (field, member) in [("name", \ExecutorBody.name), ("webhookUrl", \.webhookURL)] {
+            let text = self[keyPath: member]
+            let message = "the real server removes the white space around \(field)"
+            if text != text.trimmed, api.isOnElseReport(.newExecutorsAreTrimmed, at: "/\(field)", message) {
+                self[keyPath: member] = text.trimmed
+            }
         }
     }
 

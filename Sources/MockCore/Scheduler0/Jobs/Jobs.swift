@@ -153,7 +153,10 @@ enum Jobs {
         }
         try planner.planChanged(job: id)
         let changed = try find(id, request)
-        try ScheduleWarnings(api: request.api).report(endOf: changed, formerly: stored, request.db)
+        // Planning makes a job that has ended inactive again.
+        let isResumed = stored.status == .inactive && updated.status == .active
+        try ScheduleWarnings(api: request.api).report(
+            endOf: changed, formerly: stored, isResumed: isResumed, request.db)
         return .success(changed.json(request.api.quirks))
     }
 

@@ -49,12 +49,13 @@ struct CrashWarnings {
 
     /// Call this before the reported outcome changes the job.
     func report(_ report: LocalExecutionReport, of job: StoredJob) {
-        guard job.status == .active || api.quirkState.reportedJobs.contains(job.id), !hasEnded(job) else { return }
-        if job.spec.isEmpty { api.quirkState.reportedJobs.insert(job.id) }
+        guard !hasEnded(job) else { return }
+        let isActive = job.status == .active || api.quirkState.reportedJobs.contains(job.id)
+        if isActive, job.spec.isEmpty { api.quirkState.reportedJobs.insert(job.id) }
         guard report.executionVersion > 0, let cause = fatalPart(of: report, job) else { return }
         let sentence = "the real server crashes at every later start, because job \(job.id) is reported with \(cause)"
-        api.warn(.reportsCrashServer, sentence)
-        StandingWarnings(api: api).remember(.reportsCrashServer, of: job.id, sentence)
+        if isActive { api.warn(.reportsCrashServer, sentence) }
+        StandingWarnings(api: api).remember(.reportsCrashServer, of: job.id, sentence, isSuspended: !isActive)
     }
 
     private func fatalPart(of report: LocalExecutionReport, _ job: StoredJob) -> String? {

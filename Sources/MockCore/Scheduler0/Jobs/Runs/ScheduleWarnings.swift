@@ -36,16 +36,21 @@ struct ScheduleWarnings {
     }
 
     /// Brings the warning about a job's end up to date after an update.
-    func report(endOf job: StoredJob, formerly old: StoredJob, _ db: Database) throws {
+    func report(endOf job: StoredJob, formerly old: StoredJob, isResumed: Bool, _ db: Database) throws {
         let isMoved = (job.endDate, job.timezone) != (old.endDate, old.timezone)
-        let isResumed = old.status == .inactive && job.status == .active
+        guard isMoved || isResumed else { return }
         let standing = StandingWarnings(api: api)
-        // Without a further run before its end, the job keeps the one that the real server has queued.
-        if isMoved, Planner(api: api, db: db).possibleRun(of: job) != nil {
+        let planner = Planner(api: api, db: db)
+        // A job that has ended, or has no further run, keeps the run that the real server has queued.
+        if isMoved, old.endDate.map({ $0 > api.engine.clock.now }) ?? true, planner.possibleRun(of: job) != nil {
             standing.withdraw(.runsAfterEndDate, of: job.id)
         }
-        if isResumed, !api.differences.hasNoted(.idleJobsStayIdle) { standing.resume(.runsAfterEndDate, of: job.id) }
-        if isMoved || isResumed { try report(endOf: job, db) }
+        // A job that has missed a run while it was paused has left that queue.
+        let hasHadLastRun = job.lastRun.map { planner.timetable(of: job).following($0, now: $0) == nil } ?? false
+        if isResumed, hasHadLastRun || !api.differences.hasNoted(.idleJobsStayIdle) {
+            standing.resume(.runsAfterEndDate, of: job.id)
+        }
+        try report(endOf: job, db)
     }
 
     /// Reports an endDate that a request has put between two runs. Observed: observed 7 (J2).

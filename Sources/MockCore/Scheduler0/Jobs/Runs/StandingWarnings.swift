@@ -7,17 +7,18 @@ struct StandingWarnings {
         /// When the prediction comes true, after which it stays.
         let dueAt: Instant?
         /// Whether the job is paused, so that the warning does not apply for now.
-        var isSuspended = false
+        var isSuspended: Bool
     }
 
     let api: Scheduler0
 
-    /// Notes that a warning, which has just been given, is about this job.
-    func remember(_ quirk: Quirk, of job: Int64, _ sentence: String, dueAt: Instant? = nil) {
+    /// Notes that a warning is about this job. The caller gives it, unless it is suspended.
+    func remember(_ quirk: Quirk, of job: Int64, _ sentence: String, dueAt: Instant? = nil, isSuspended: Bool = false) {
         if let old = api.quirkState.warnedJobs[quirk]?[job], old.sentence != sentence, isShown(old) {
             api.differences.reword(quirk, sentence)
         }
-        api.quirkState.warnedJobs[quirk, default: [:]][job] = Warning(sentence: sentence, dueAt: dueAt)
+        api.quirkState.warnedJobs[quirk, default: [:]][job] = Warning(
+            sentence: sentence, dueAt: dueAt, isSuspended: isSuspended)
     }
 
     func withdraw(_ quirk: Quirk, of job: Int64) { change(quirk, of: job) { $0 = nil } }
