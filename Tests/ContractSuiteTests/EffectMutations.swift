@@ -47,6 +47,10 @@ enum EffectMutations {
             fails: "the log has a row for each planned run",
             .set(200, "/data/executions/*/uniqueId", "one")),
         mutation(
+            "the log names an earlier run as the next", "runs", ["listExecutions"],
+            fails: "a logged run names a later one as the next",
+            .set(200, "/data/executions/*/nextExecutionDatetime", "2020-01-01T00:00:00Z")),
+        mutation(
             "a job that has failed stays active", "webhooks", ["listJobs"],
             fails: "a one-time job is inactive after its last retry",
             listed { if $0["retryMax"] == 1 { $0.set("/status", "active") } }),

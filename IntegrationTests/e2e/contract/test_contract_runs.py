@@ -25,7 +25,7 @@ def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_pat
             options = ["--only", scenario, "--profile", profile, *LISTEN]
             result = run("contract", "--base-url", front.url, *OPERATOR, *options)
             assert not any(rows(url, 2).values())
-        skipped = {"runs": 2, "webhooks": 1}[scenario] if profile == "server" else 0
+        skipped = {"runs": 3, "webhooks": 1}[scenario] if profile == "server" else 0
         assert result.returncode == 0 and f" 0 failed, {skipped} skipped" in result.stdout, result.stdout
         assert ("not checked: whether jobs run" in result.stdout) == (scenario == "webhooks")
         batches = [json.loads(r.body) for r in front.requests if (r.method, r.path) == ("POST", "/jobs")]

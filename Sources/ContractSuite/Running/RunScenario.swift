@@ -18,6 +18,7 @@ struct RunScenario: Sendable {
         try await runs?.checkWhatMustNotRun()
         try await runs?.checkSpecs()
         try await runs?.checkEffects()
+        try await runs?.checkLoggedTimes()
         try await runs?.checkIdentity()
     }
 
@@ -191,6 +192,21 @@ struct RunScenario: Sendable {
                 $0 >= before
             }
             try test.expect(failed >= before, "at least the \(before) failures of the log", found: failed)
+        }
+    }
+
+    private func checkLoggedTimes() async throws(Stop) {
+        try await test.check("a logged run names a later one as the next", "listExecutions") {
+            // The real server's rows have neither a uniqueId nor these times (`outcomes-have-no-identity`).
+            let rows = all(.cron).flatMap(log.attempts).filter { !$0.uniqueID.isEmpty }
+            if rows.isEmpty { throw test.skipped(because: "no run of the recurring job is logged with a uniqueId") }
+            for row in rows {
+                let (due, next) = (row.lastExecutionDatetime?.instant, row.nextExecutionDatetime?.instant)
+                // Year 1 stands for an unset date.
+                guard let due, let next, next > .epoch, next <= due else { continue }
+                throw log.mismatch(
+                    "a nextExecutionDatetime after the run", found: "\(next) for the run of job \(row.jobID) at \(due)")
+            }
         }
     }
 
