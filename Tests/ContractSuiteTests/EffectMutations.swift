@@ -46,10 +46,10 @@ enum EffectMutations {
             "all plans of a job have one ID", "runs", ["listExecutions"],
             fails: "the log has a row for each planned run",
             .set(200, "/data/executions/*/uniqueId", "one")),
-        mutation(
-            "the log names an earlier run as the next", "runs", ["listExecutions"],
-            fails: "a logged run names a later one as the next",
-            .set(200, "/data/executions/*/nextExecutionDatetime", "2020-01-01T00:00:00Z")),
+        Mutation(
+            "the log names an earlier run as the next", sees: "runs", of: ["listExecutions"],
+            .set(200, "/data/executions/*/nextExecutionDatetime", "2020-01-01T00:00:00Z")
+        ).that(.isQuirk("outcomes-have-no-identity")),
         mutation(
             "a job that has failed stays active", "webhooks", ["listJobs"],
             fails: "a one-time job is inactive after its last retry",

@@ -34,22 +34,9 @@ enum Variations {
             .json(200) { $0.edit("/data") { .array(($0.arrayValue ?? []).reversed()) } }),
         Mutation("the totals lag", sees: "local-executors", of: ["getExecutionTotals"], .late),
         Mutation(
-            "an update returns no empty fields", sees: "consistency", of: ["updateProject", "updateJob"],
+            "an update writes an unset field in another way", sees: "consistency", of: ["updateJob"],
             .json(200) { json in
-                json.edit("/data") { row in
-                    .object(
-                        JSONObject(
-                            (row.objectValue?.members ?? []).filter { !$0.value.isNull }.map { ($0.key, $0.value) }))
-                }
-            }),
-        Mutation(
-            "a new row has its date in another offset", sees: "projects", of: ["createProject"],
-            .json(201) { json in
-                json.edit("/data") { row in
-                    var row = row
-                    row.set("/dateCreated", .string(date(of: row).rfc3339(offsetSeconds: 7_200)))
-                    return row
-                }
+                json.set("/data/deletedBy", json["data"]?["deletedBy"]?.isNull == true ? JSON?.none : JSON.null)
             }),
     ]
 

@@ -34,11 +34,6 @@ extension TestContext {
         do { try expectEqual(found, expected, name) } catch { note(error) }
     }
 
-    /// Compares one date of a row, in whichever offset it is written.
-    func expectDate(_ found: Timestamp?, _ expected: Timestamp?, _ name: String) {
-        if found?.instant == nil || found?.instant != expected?.instant { expectField(found, expected, name) }
-    }
-
     /// Expects `found` to have every field of `row`. The check goes on after a mismatch.
     func compare(
         _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
@@ -53,10 +48,9 @@ extension TestContext {
         }
     }
 
-    /// A date can have any offset, and an unset field can be absent, null or its type's empty value.
+    /// An unset field can be absent, null or its type's empty value.
     private static func agree(_ first: JSON?, _ second: JSON?) -> Bool {
         let unset: [JSON] = [.null, "", 0, false, []]
-        if let date = first?.instant { return date == second?.instant }
         return first == second || unset.contains(first ?? .null) && unset.contains(second ?? .null)
     }
 

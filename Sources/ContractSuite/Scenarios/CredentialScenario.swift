@@ -41,8 +41,8 @@ enum CredentialScenario {
             let read = try await client.getCredential(made.id)
             test.expectField(read.apiKey, made.apiKey, "the key")
             if Set(read.scopes) != Set(made.scopes) { test.expectField(read.scopes, made.scopes, "the scopes") }
-            test.expectDate(read.dateCreated, made.dateCreated, "dateCreated")
-            test.expectDate(read.expiresAt, made.expiresAt, "expiresAt")
+            test.expectField(read.dateCreated, made.dateCreated, "dateCreated")
+            test.expectField(read.expiresAt, made.expiresAt, "expiresAt")
             try test.expect(read.secret == nil, "no secret")
         }
         try await test.check("a new credential is listed, without its secret", "listCredentials") {

@@ -40,7 +40,7 @@ enum ExecutorScenario {
             let read = try await client.getExecutor(made.id)
             compare(read, asked, test)
             try test.expect(read.webhookSecret == nil, "no webhookSecret")
-            test.expectDate(read.dateCreated, made.dateCreated, "dateCreated")
+            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
         }
         try await test.check("a new executor is listed, without its secret", "listExecutors") {
             let page = try await client.listExecutors(.init(limit: 100, orderBy: .id, direction: .descending))

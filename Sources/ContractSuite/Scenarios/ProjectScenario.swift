@@ -27,7 +27,7 @@ enum ProjectScenario {
             let read = try await client.getProject(made.id)
             test.expectField(read.name, name, "name")
             test.expectField(read.description, made.description, "description")
-            test.expectDate(read.dateCreated, made.dateCreated, "dateCreated")
+            test.expectField(read.dateCreated, made.dateCreated, "dateCreated")
         }
         try await test.check("a project keeps its createdBy", "getProject") {
             try test.expectEqual(await client.getProject(made.id).createdBy, test.author, "createdBy")
@@ -48,7 +48,7 @@ enum ProjectScenario {
             let read = try await client.getProject(made.id)
             test.expectField(read.description, "second", "the description that was written:")
             test.expectField(read.name, name, "the name as it was:")
-            test.expectDate(read.dateCreated, made.dateCreated, "dateCreated as it was:")
+            test.expectField(read.dateCreated, made.dateCreated, "dateCreated as it was:")
         }
         try await test.check("an update records who made it and when", "updateProject") {
             guard isUpdated else { throw test.skipped(because: "the update failed") }
