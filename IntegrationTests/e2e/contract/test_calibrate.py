@@ -157,6 +157,7 @@ def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
         "not accepted as retry-max-three, which this server does not have: a job with retryMax 4 returns 202"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("inverted", [False, True])
 @pytest.mark.parametrize("seed, options", [(1, KEY), (2, OPERATOR)])
 def test_contract_accepts_a_random_subset_of_quirks(names, seed, options, inverted):
