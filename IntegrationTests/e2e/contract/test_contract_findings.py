@@ -130,7 +130,10 @@ def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
     assert '"tag">known deviation<' in (tmp_path / "html").read_text()
 
 
-@pytest.mark.parametrize("release, was_split", [("48bf352", True), ("284c0ab", False), ("1afe4c1", False)])
+@pytest.mark.parametrize(
+    "release, was_split",
+    [("48bf352", True), ("284c0ab", False), pytest.param("1afe4c1", False, marks=pytest.mark.slow), ("6f13c3d", False)],
+)
 def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path, release, was_split):
     baseline = ["--baseline", ROOT / f"Fixtures/releases/{release}/contract-baseline.json"]
     # Before 0.6.0, the profile did not have these deviations.
@@ -139,7 +142,8 @@ def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tm
         "unknown-accounts-unchecked", "unknown-features-removed", "trailing-text-ignored", "any-path-is-restored",
         "empty-executor-list-is-short",
     ]
-    with mock(profile="server", no_quirk=[] if release == "1afe4c1" else later, backup_dir=tmp_path) as url:
+    absent = later if release in ("48bf352", "284c0ab") else []
+    with mock(profile="server", no_quirk=absent, backup_dir=tmp_path) as url:
         result = run("contract", "--base-url", url, *OPERATOR, "--except", "runs,quotas", *baseline)
         assert result.returncode == 0, result.stdout
         assert ("write it again with --write-baseline" in result.stdout) == was_split
