@@ -9,12 +9,18 @@ import struct
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
+from typing import Any, Optional
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 NAME = "scheduler0-mock"
 MACOS_LIBRARIES = ("/usr/lib/", "/System/Library/")
+MACH_O = b"\xcf\xfa\xed\xfe"
+# SwiftNIO makes the program link this part of Swift's runtime, which macOS has only from version 26 on.
+SPAN_LIBRARY = "libswiftCompatibilitySpan.dylib"
+# LC_LOAD_DYLIB, LC_LOAD_WEAK_DYLIB, LC_REEXPORT_DYLIB and LC_LOAD_UPWARD_DYLIB; LC_RPATH.
+LIBRARY_COMMANDS = (0xC, 0x80000018, 0x8000001F, 0x80000023)
+SEARCH_PATH_COMMANDS = (0x8000001C,)
 REQUIREMENTS = (
     f"Building {NAME} from source needs Swift 6.3 (https://www.swift.org/install/), make, and the headers of SQLite, "
     "libyaml and zlib (Debian, Ubuntu: libsqlite3-dev libyaml-dev zlib1g-dev; macOS: brew install libyaml). "
@@ -30,8 +36,10 @@ class ProgramHook(BuildHookInterface):  # type: ignore[type-arg]  # Its paramete
         if not (program.is_file() and notices.is_file()):
             raise SystemExit(f"{folder} must contain {NAME} and NOTICES")
         build_data["pure_python"] = False
-        build_data["tag"] = f"py3-none-{platform_tags(program.read_bytes())}"
-        build_data["shared_scripts"] = {str(program): NAME}
+        contents = program.read_bytes()
+        library = span_library(contents, folder)
+        build_data["tag"] = f"py3-none-{platform_tags(contents, packs_span_library=library is not None)}"
+        build_data["shared_scripts"] = {str(file): file.name for file in (program, library) if file}
         licences = f"scheduler0_mock-{self.metadata.version}.dist-info/licenses"
         build_data["force_include"][str(notices)] = f"{licences}/NOTICES"
 
@@ -46,7 +54,18 @@ def compile_program(root: Path) -> Path:
     return root / ".build" / "release"
 
 
-def platform_tags(program: bytes) -> str:
+def span_library(program: bytes, folder: Path) -> Optional[Path]:
+    """The toolchain's copy of that library, if the program in `folder` needs it and would find it beside itself."""
+    if program[:4] != MACH_O or f"@rpath/{SPAN_LIBRARY}" not in paths(program, LIBRARY_COMMANDS):
+        return None
+    searched = paths(program, SEARCH_PATH_COMMANDS)
+    if "@loader_path" not in searched:
+        return None
+    folders = [path.replace("@loader_path", str(folder)) for path in searched if not path.startswith(MACOS_LIBRARIES)]
+    return next(filter(Path.is_file, (Path(each, SPAN_LIBRARY) for each in folders)), None)
+
+
+def platform_tags(program: bytes, packs_span_library: bool = False) -> str:
     """The wheel's platform tags, read from the executable's header."""
     if program[:4] == b"\x7fELF":
         machine = {0x3E: "x86_64", 0xB7: "aarch64"}[struct.unpack_from("<H", program, 18)[0]]
@@ -58,14 +77,16 @@ def platform_tags(program: bytes) -> str:
         # A static executable needs no C library, so it runs on glibc and musl systems alike.
         systems = ["manylinux2014", "manylinux_2_17", "musllinux_1_1"]
         return ".".join(f"{system}_{machine}" for system in systems)
-    if program[:4] == b"\xcf\xfa\xed\xfe":
+    if program[:4] == MACH_O:
         machine = {0x01000007: "x86_64", 0x0100000C: "arm64"}[struct.unpack_from("<L", program, 4)[0]]
-        commands = list(load_commands(program))
-        if foreign := [name for name in libraries(commands) if not name.startswith(MACOS_LIBRARIES)]:
+        others = [name for name in paths(program, LIBRARY_COMMANDS) if not name.startswith(MACOS_LIBRARIES)]
+        if foreign := [name for name in others if name != f"@rpath/{SPAN_LIBRARY}"]:
             raise SystemExit(f"the program needs libraries that macOS does not provide: {', '.join(foreign)}")
-        for kind, command in commands:
+        for kind, command in load_commands(program):
             if kind == 0x32:  # LC_BUILD_VERSION: platform, then the oldest system as major.minor.patch.
                 oldest = struct.unpack_from("<L", command, 12)[0]
+                if others and not packs_span_library:
+                    oldest = max(oldest, 26 << 16)
                 return f"macosx_{oldest >> 16}_{oldest >> 8 & 0xFF}_{machine}"
     raise SystemExit("the program is not a Linux or macOS executable")
 
@@ -79,9 +100,10 @@ def load_commands(program: bytes) -> Iterator[tuple[int, bytes]]:
         place += size
 
 
-def libraries(commands: list[tuple[int, bytes]]) -> Iterator[str]:
-    for kind, command in commands:
-        # LC_LOAD_DYLIB, LC_LOAD_WEAK_DYLIB, LC_REEXPORT_DYLIB, LC_LOAD_UPWARD_DYLIB
-        if kind in (0xC, 0x80000018, 0x8000001F, 0x80000023):
-            start = struct.unpack_from("<L", command, 8)[0]
-            yield command[start:].partition(b"\0")[0].decode()
+def paths(program: bytes, kinds: tuple[int, ...]) -> list[str]:
+    """The paths in the load commands of these types."""
+    return [
+        command[struct.unpack_from("<L", command, 8)[0] :].partition(b"\0")[0].decode()
+        for kind, command in load_commands(program)
+        if kind in kinds
+    ]

@@ -42,3 +42,24 @@ jobs:
           path: .build
           key: build-${{ runner.arch }}-${{ inputs.all }}-${{ steps.versions.outputs.key }}
       - run: bash .ci/run ${{ inputs.all && 'all' || '' }}
+
+  macos:
+    # This job has never run, so a release neither waits for it nor fails with it. Delete both settings once it passes.
+    if: ${{ !inputs.all }}
+    continue-on-error: true
+    runs-on: macos-26
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with: { python-version: "3.11" }
+      - run: brew install libyaml && swift --version
+      - run: make test
+      - name: Install the package and run the program
+        if: ${{ !cancelled() }}
+        run: |
+          python3 -m venv "$RUNNER_TEMP/venv"
+          source "$RUNNER_TEMP/venv/bin/activate"
+          pip install --verbose . scheduler0 pytest
+          cd "$RUNNER_TEMP"
+          scheduler0-mock exec -- scheduler0-mock contract
