@@ -72,7 +72,8 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
     ],
     targets: [
-        module("WireJSON"),
+        .systemLibrary(name: "CScheduler0Stack"),
+        module("WireJSON", ["CScheduler0Stack"]),
         module("HTTPSyntax"),
         .target(name: "CScheduler0Zones"),
         module("CivilTime", ["CScheduler0Zones"]),

@@ -19,13 +19,14 @@ objects=($out/zones.o)
 
 # Compiles the modules of this package that the files under PATH import, dependencies first.
 compile_imports() { # PATH
-    local module sources
+    local module sources file
     for module in $(grep -rhE '^([a-z]+ )?import ' "$1" | awk '{ print $NF }' | sort -u); do
-        [[ -d Sources/$module && $module != CScheduler0* && ${objects[*]} != *"/$module.o"* ]] || continue
+        [[ -d Sources/$module && $module != CScheduler0* && ${objects[*]-} != *"/$module.o"* ]] || continue
         compile_imports "Sources/$module"
         objects+=("$out/$module.o")
         if [ -e "$out/$module.o" ] && [ -z "$(find Sources -newer "$out/$module.o")" ]; then continue; fi
-        mapfile -t sources < <(find "Sources/$module" -name '*.swift')
+        sources=()
+        while read -r file; do sources+=("$file"); done < <(find "Sources/$module" -name '*.swift')
         swiftc "${flags[@]}" -module-name "$module" -emit-module-path "$out/$module.swiftmodule" \
             -c "${sources[@]}" -o "$out/$module.o"
     done

@@ -55,16 +55,19 @@ class Server(World):
         self.process = None
 
     def __enter__(self):
-        # A socket that is bound but does not listen keeps other processes from getting the port while this one is stopped.
+        # The local end of a connection keeps other processes from getting the port while this one is stopped.
         self.reservation = socket.socket()
         self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         self.reservation.bind(("127.0.0.1", self.port))
+        self.peer = socket.create_server(("127.0.0.1", 0))
+        self.reservation.connect(self.peer.getsockname())
         self.port = self.reservation.getsockname()[1]
         self.start()
         return self
 
     def __exit__(self, *_):
         self.stop()
+        self.peer.close()
         self.reservation.close()
 
     def start(self):

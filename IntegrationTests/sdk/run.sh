@@ -17,7 +17,8 @@ scratch="$(mktemp -d)"
 runs=()
 cleanup() {
     # A run that is stopped by a signal still stops its servers.
-    for run in "${runs[@]}"; do kill -TERM "$run" 2>/dev/null || true; done
+    # In bash 3.2, an empty array is an unset variable.
+    for run in ${runs[@]+"${runs[@]}"}; do kill -TERM "$run" 2>/dev/null || true; done
     wait || true
     rm -rf "$scratch"
 }

@@ -10,7 +10,9 @@ extension JSON: Codable {
     }
 
     public init(from decoder: any Decoder) throws {
-        if let container = try? decoder.container(keyedBy: Key.self) {
+        if CallStack.isLow {
+            self = try CallStack.extended { try JSON(from: decoder) }
+        } else if let container = try? decoder.container(keyedBy: Key.self) {
             self = .object(
                 JSONObject(
                     try container.allKeys.sorted { $0.stringValue < $1.stringValue }.map { key in
@@ -34,6 +36,7 @@ extension JSON: Codable {
     }
 
     public func encode(to encoder: any Encoder) throws {
+        if CallStack.isLow { return try CallStack.extended { try encode(to: encoder) } }
         switch self {
         case .object(let object):
             var container = encoder.container(keyedBy: Key.self)

@@ -54,6 +54,7 @@ final class YAMLReader {
     }
 
     private func node(_ event: YAMLEvents.Event) throws(InputError) -> Node {
+        if CallStack.isLow { return try CallStack.extended { () throws(InputError) in try self.node(event) } }
         if search?.path.starts(with: path) == true { search?.place = event.place }
         try checkDepth(0, event)
         let tag = event.tag.map { String($0.trimmingPrefix("tag:yaml.org,2002:")) }

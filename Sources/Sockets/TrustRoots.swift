@@ -49,6 +49,10 @@ public struct TrustRoots: Sendable {
         // Unreadable files are skipped, as OpenSSL does, because the other certificates may be enough.
         let found = paths.flatMap { (try? NIOSSLCertificate.fromPEMBytes(Self.pemText(at: $0))) ?? [] }
         configuration.additionalTrustRoots = [.certificates(found + certificates)]
+        #if os(macOS)
+            // With the default roots, Apple's rules would apply to the user's certificates, such as a limit of 825 days.
+            if !(found + certificates).isEmpty { configuration.trustRoots = .file("/etc/ssl/cert.pem") }
+        #endif
         // Loading the system's roots fails if there are none, as in an empty container. The other roots are then used
         // alone.
         if !replacesSystem, let context = try? NIOSSLContext(configuration: configuration) { return context }

@@ -16,8 +16,38 @@ public enum JSON: Hashable, Sendable {
     case object(JSONObject)
 }
 
+// The synthesised versions of these would overflow the stack for a deep value.
 extension JSON {
-    public var isNull: Bool { self == .null }
+    public static func == (left: JSON, right: JSON) -> Bool {
+        switch (left, right) {
+        case (.null, .null): true
+        case (.bool(let left), .bool(let right)): left == right
+        case (.int(let left), .int(let right)): left == right
+        case (.double(let left), .double(let right)): left == right
+        case (.bigNumber(let left), .bigNumber(let right)), (.string(let left), .string(let right)): left == right
+        case _ where CallStack.isLow: CallStack.extended { left == right }
+        case (.array(let left), .array(let right)): left == right
+        case (.object(let left), .object(let right)): left == right
+        default: false
+        }
+    }
+
+    public func hash(into hasher: inout Hasher) {
+        switch self {
+        case .null: hasher.combine(0)
+        case .bool(let flag): hasher.combine(flag)
+        case .int(let number): hasher.combine(number)
+        case .double(let number): hasher.combine(number)
+        case .bigNumber(let text), .string(let text): hasher.combine(text)
+        case _ where CallStack.isLow: CallStack.extended { hash(into: &hasher) }
+        case .array(let elements): hasher.combine(elements)
+        case .object(let object): hasher.combine(object)
+        }
+    }
+}
+
+extension JSON {
+    public var isNull: Bool { if case .null = self { true } else { false } }
 
     public var boolValue: Bool? { if case .bool(let value) = self { value } else { nil } }
 

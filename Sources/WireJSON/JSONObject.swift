@@ -63,7 +63,9 @@ extension JSONObject: Hashable {
     /// Two objects are equal if they have the same fields, in any order.
     public static func == (left: JSONObject, right: JSONObject) -> Bool {
         guard left.count == right.count else { return false }
-        if zip(left.members, right.members).allSatisfy({ $0.key == $1.key && $0.value == $1.value }) { return true }
+        // Each value is compared only once, or the work would double with each level.
+        let pairs = zip(left.members, right.members)
+        if pairs.allSatisfy({ $0.key == $1.key }) { return pairs.allSatisfy { $0.value == $1.value } }
         let other = Dictionary(right.members.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
         return left.members.allSatisfy { other[$0.key] == $0.value }
     }

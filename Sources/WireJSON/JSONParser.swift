@@ -70,6 +70,7 @@ struct JSONParser {
     }
 
     private mutating func object() throws(JSONError) -> JSON {
+        if CallStack.isLow { return try CallStack.extended { () throws(JSONError) in try object() } }
         position += 1
         var members = JSONObject()
         var keyOffsets: [Int] = []
@@ -123,6 +124,7 @@ struct JSONParser {
     }
 
     private mutating func array() throws(JSONError) -> JSON {
+        if CallStack.isLow { return try CallStack.extended { () throws(JSONError) in try array() } }
         position += 1
         var elements: [JSON] = []
         skipBlanks()

@@ -35,6 +35,7 @@ struct JSONWriter: ~Copyable {
         case .double(let number): append(Self.shortest(number))
         case .bigNumber(let text): append(text)
         case .string(let text): writeString(text)
+        case _ where CallStack.isLow: CallStack.extended { write(value) }
         case .array(let elements):
             bytes.append(UInt8(ascii: "["))
             for (index, element) in elements.enumerated() {
@@ -57,6 +58,7 @@ struct JSONWriter: ~Copyable {
     }
 
     mutating func writePretty(_ value: JSON, indentation: Int) {
+        if CallStack.isLow { return CallStack.extended { writePretty(value, indentation: indentation) } }
         let inner = indentation + 2
         switch value {
         case .array(let elements) where !elements.isEmpty:

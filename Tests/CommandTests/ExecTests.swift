@@ -15,9 +15,8 @@ struct ExecTests {
             echo "$SCHEDULER0_USERNAME $SCHEDULER0_PASSWORD $KEPT"
             "$0" healthcheck --url "$SCHEDULER0_BASE_URL" && echo healthy
             """
-        let program = CommandLine.arguments[0].split(separator: "/").dropLast().joined(separator: "/")
         let result = try await Program.run(
-            "exec", "--password", "other", "--", "sh", "-c", script, "/\(program)/scheduler0-mock",
+            "exec", "--password", "other", "--", "sh", "-c", script, Program.url.path,
             environment: ["KEPT": "kept"])
         #expect(result.output == "api-key api-secret 123\nusername other kept\nhealthy\n")
         #expect(result.errorLines == [summary(1)])
@@ -57,7 +56,8 @@ struct ExecTests {
         #expect(result.errorLines == [summary(0)])
     }
 
-    @Test func theCommandInheritsNoBlockedOrIgnoredSignals() async throws {
+    @Test(.enabled(if: FileManager.default.fileExists(atPath: "/proc/self/status"), "needs /proc"))
+    func theCommandInheritsNoBlockedOrIgnoredSignals() async throws {
         // A command that inherited a blocked or ignored signal could not be ended by it. (The two signals beyond 31 that
         // glibc ignores are its own.)
         let result = try await Program.run("exec", "--", "sh", "-c", "grep -E '^Sig(Blk|Ign)' /proc/self/status")

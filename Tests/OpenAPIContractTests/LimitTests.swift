@@ -95,4 +95,30 @@ import WireJSON
         #expect(schema.isValid(.bigNumber("7e999999999999999999")))
         #expect(!schema.isValid(.bigNumber("1" + String(repeating: "0", count: 100_000))))
     }
+
+    @Test(arguments: [
+        ##"{"anyOf":[{"type":"integer"},{"type":"object","properties":{"a":{"$ref":"#"}}}]}"##,
+        ##"{"type":["object","integer"],"unevaluatedProperties":{"$ref":"#"}}"##,
+    ])
+    func aDeepValueIsCheckedThroughOtherKeywords(_ text: String) throws {
+        let schema = try Schema(JSON.parse(text))
+        #expect(schema.isValid(try JSON.parse(nested(390))))
+        #expect(schema.validate(try JSON.parse(nested(390, "true"))).count == 1)
+    }
+
+    @Test func theDeepestSchemasAreCompiled() throws {
+        let negations = String(repeating: #"{"not":"#, count: 510) + #"{"$anchor":"a","type":"integer"}"#
+        let schema = try Schema(JSON.parse(negations + String(repeating: "}", count: 510)))
+        #expect(schema.isValid(1) && !schema.isValid("1"))
+        let (value, other) = (try JSON.parse(nested(510)), try JSON.parse(nested(510, "2")))
+        #expect(try Schema(["const": value]).validate(other).map(\.keyword) == ["const"])
+        #expect(try !Schema(["uniqueItems": true]).isValid([value, other, value]))
+    }
+
+    @Test(arguments: [("(", ")"), ("(?=", ")"), ("(?:x|y?", "){1}")])
+    func theDeepestPatternIsApplied(opening: String, closing: String) throws {
+        let pattern = String(repeating: opening, count: 100) + "a" + String(repeating: closing, count: 100)
+        let schema = try Schema(["pattern": .string(pattern)])
+        #expect(schema.isValid("a") && !schema.isValid("b"))
+    }
 }

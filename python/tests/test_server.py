@@ -163,8 +163,9 @@ def test_a_program_of_another_version(monkeypatch):
 
 
 def test_no_server_there():
-    with socket.socket() as closed:
+    with socket.create_server(("127.0.0.1", 0)) as peer, socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
+        closed.connect(peer.getsockname())  # macOS refuses connections only then.
         url = f"http://127.0.0.1:{closed.getsockname()[1]}"
         with pytest.raises(ServerError, match=f"no response from {url}"):
             Server(url=url).start()

@@ -2,13 +2,13 @@
 
 import json
 import random
-import socket
 from urllib.parse import parse_qsl, urlsplit
 
 import pytest
 from support.cluster_stand_in import KEY, Response, envelope, gateway, run
 
 from scheduler0_mock import Server
+from support.ports import CLOSED_URL
 
 TEXT = {"Content-Type": "text/plain"}
 
@@ -102,9 +102,7 @@ def test_an_older_server_is_listed_by_project():
 
 
 def test_an_unreachable_server_is_described_in_words():
-    with socket.socket() as unused:
-        unused.bind(("127.0.0.1", 0))
-        result = run("export", "--base-url", f"http://127.0.0.1:{unused.getsockname()[1]}", *KEY)
+    result = run("export", "--base-url", CLOSED_URL, *KEY)
     assert result.returncode == 2
     assert result.stderr.endswith("got no response: nothing listens there\n")
 

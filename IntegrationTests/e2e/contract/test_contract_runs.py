@@ -2,7 +2,6 @@
 
 import json
 import re
-import socket
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import datetime, timedelta, timezone
@@ -10,6 +9,7 @@ from itertools import chain
 
 import pytest
 from support.cluster_stand_in import OPERATOR, Request, gateway, mock, rows, run
+from support.ports import reserved_port
 
 JSON = {"Content-Type": "application/json"}
 LISTEN = ["--webhook-listen", "127.0.0.1:0"]
@@ -100,9 +100,8 @@ def test_a_busy_port_is_an_error_before_any_request():
 
 
 def test_webhooks_that_do_not_arrive_are_one_finding_with_the_url():
-    with mock() as url, socket.socket() as closed:
-        closed.bind(("127.0.0.1", 0))
-        address = f"127.0.0.1:{closed.getsockname()[1]}/hooks"
+    with mock() as url, reserved_port() as port:
+        address = f"127.0.0.1:{port}/hooks"
         options = ["--only", "webhooks", "--timeout", 3, *LISTEN, "--webhook-url", f"http://me:hunter2@{address}"]
         result = run("contract", "--base-url", url, *OPERATOR, *options, "--report", "json=-")
     (finding,) = json.loads(result.stdout)["findings"]

@@ -6,12 +6,12 @@ import http.server
 import json
 import math
 import re
-import socket
 import threading
 import time
 from datetime import datetime
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo
+from support.ports import CLOSED_URL
 
 OPERATOR = {"X-Peer": "cmd", "Authorization": "Basic " + base64.b64encode(b"username:password").decode()}
 FROZEN_AT = "2026-12-30T01:30:00Z"
@@ -127,7 +127,7 @@ class Play:
         if word == "each":
             return f"{self.zero % int(rest[0])}/{rest[0]}"
         if word == "url" and rest[0] == "refused":
-            return f"http://127.0.0.1:{self.deaf.getsockname()[1]}/"
+            return CLOSED_URL
         if word == "url":
             return self.origin + "/" + rest[0]
         return self.ids[word]
@@ -255,8 +255,7 @@ class Play:
 
     def run(self):
         """Returns what happened, in the form of a recording, and the world's warnings."""
-        with ReceivingServer(("127.0.0.1", 0), Receiver) as server, socket.socket() as self.deaf:
-            self.deaf.bind(("127.0.0.1", 0))  # Held but not listening, so it refuses connections.
+        with ReceivingServer(("127.0.0.1", 0), Receiver) as server:
             server.play, self.origin = self, f"http://127.0.0.1:{server.server_port}"
             threading.Thread(target=server.serve_forever, args=[0.01 if self.frozen else 0.5], daemon=True).start()
             try:

@@ -12,8 +12,9 @@ from scheduler0 import types as t
 
 from support import raw
 
-reservation = socket.socket()
-reservation.bind(("127.0.0.1", 0))
+# The local end of a connection refuses other connections, also on macOS.
+peer = socket.create_server(("127.0.0.1", 0))
+reservation = socket.create_connection(peer.getsockname(), source_address=("127.0.0.1", 0))
 CLOSED_PORT = reservation.getsockname()[1]
 
 ACCOUNT = "123"

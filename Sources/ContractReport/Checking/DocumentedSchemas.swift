@@ -6,6 +6,7 @@ extension JSON {
     /// The published schemas allow what the real server returns, so that generated clients can read it. A server is
     /// checked against the narrower ones, and only a quirk excuses the difference.
     package var asDocumented: JSON {
+        if CallStack.isLow { return CallStack.extended { self.asDocumented } }
         switch self {
         case .array(let elements): return .array(elements.map(\.asDocumented))
         case .object(let fields):

@@ -46,6 +46,7 @@ package struct DecodedComparison: Sendable {
     }
 
     private mutating func compare(_ sent: JSON, _ decoded: JSON?, at path: [String]) {
+        if CallStack.isLow { return CallStack.extended { compare(sent, decoded, at: path) } }
         if ignored.contains(where: { $0.matches(path) }) { return }
         let value = decoded ?? .null
         if value.isContainer, let parsed = sent.parsedString { return compare(parsed, value, at: path) }

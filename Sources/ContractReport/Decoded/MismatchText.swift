@@ -51,6 +51,7 @@ package struct MismatchText {
     }
 
     private mutating func collectSecrets(in value: JSON, at path: [String]) {
+        if CallStack.isLow { return CallStack.extended { collectSecrets(in: value, at: path) } }
         for (name, field) in value.objectValue ?? [:] { collectSecrets(in: field, at: path + [name]) }
         for row in value.arrayValue ?? [] { collectSecrets(in: row, at: path) }
         guard let text = value.stringValue, hasSecret(value, at: path) else { return }

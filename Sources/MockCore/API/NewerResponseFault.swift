@@ -51,6 +51,7 @@ enum NewerResponseFault: FaultEffect {
 extension JSON {
     /// This response without the fields that the fault `new-field` has added, which an SDK need not keep.
     package var withoutNewFields: JSON {
+        if CallStack.isLow { return CallStack.extended { self.withoutNewFields } }
         if let elements = arrayValue { return .array(elements.map(\.withoutNewFields)) }
         guard let object = objectValue else { return self }
         var kept = JSONObject()

@@ -35,7 +35,8 @@ enum JobLabels {
     }
 
     private static func leaves(_ object: JSONObject, under path: String) -> [Field] {
-        object.members.flatMap { key, value in
+        if CallStack.isLow { return CallStack.extended { leaves(object, under: path) } }
+        return object.members.flatMap { key, value in
             value.objectValue.map { leaves($0, under: "\(path)\(key).") } ?? [
                 (path + key, value.stringValue ?? value.text)
             ]

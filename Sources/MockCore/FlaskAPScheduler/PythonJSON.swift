@@ -19,6 +19,7 @@ enum PythonJSON {
     }
 
     private static func write(_ json: JSON, to text: inout String) {
+        if CallStack.isLow { return CallStack.extended { write(json, to: &text) } }
         switch json {
         case .null: text += "null"
         case .bool(let value): text += value ? "true" : "false"
@@ -118,7 +119,8 @@ extension JSON {
     var pythonText: String { stringValue ?? pythonLiteral }
 
     private var pythonLiteral: String {
-        switch self {
+        if CallStack.isLow { return CallStack.extended { self.pythonLiteral } }
+        return switch self {
         case .null: "None"
         case .bool(let value): value ? "True" : "False"
         case .int, .bigNumber: PythonJSON.text(self)

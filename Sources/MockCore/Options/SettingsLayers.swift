@@ -15,6 +15,7 @@ package struct SettingsLayers: Sendable {
 
     /// Merges layers, weakest first. A layer changes only the settings, and only the quirks, that it names.
     package static func resolve(_ layers: [JSON]) -> JSON {
+        if CallStack.isLow { return CallStack.extended { resolve(layers) } }
         var all = JSONObject()
         for layer in layers {
             for (name, value) in layer.objectValue ?? [:] where !value.isNull {
@@ -43,6 +44,7 @@ package struct SettingsLayers: Sendable {
     }
 
     static func removing(_ stronger: JSON, from layer: JSON) -> JSON {
+        if CallStack.isLow { return CallStack.extended { removing(stronger, from: layer) } }
         var rest = layer.objectValue ?? [:]
         for (name, value) in stronger.objectValue ?? [:] {
             guard let own = rest[name] else { continue }

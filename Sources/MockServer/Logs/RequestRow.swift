@@ -126,7 +126,8 @@ extension JSON {
 
     /// Whether a reader with 64-bit floats, such as a browser, may show other digits than were sent.
     private var hasInexactNumber: Bool {
-        switch self {
+        if CallStack.isLow { return CallStack.extended { self.hasInexactNumber } }
+        return switch self {
         case .int(let number): number.magnitude > 1 << 53
         case .double, .bigNumber: true
         case .array(let elements): elements.contains(where: \.hasInexactNumber)

@@ -34,6 +34,7 @@ enum BodyComparison {
     }
 
     private static func differences(_ recorded: JSON?, _ replayed: JSON?, at path: [String]) -> [BodyDifference] {
+        if CallStack.isLow { return CallStack.extended { differences(recorded, replayed, at: path) } }
         guard recorded != replayed else { return [] }
         switch (recorded, replayed) {
         case (.object(let old)?, .object(let new)?):

@@ -132,6 +132,7 @@ extension JSON {
     /// Rejects numbers that are out of range. The planner adds and subtracts them, and an overflow would crash the
     /// server.
     fileprivate func checkNumbers(field: String) throws(SweepError) {
+        if CallStack.isLow { return try CallStack.extended { () throws(SweepError) in try checkNumbers(field: field) } }
         for element in arrayValue ?? [] { try element.checkNumbers(field: field) }
         for (key, value) in objectValue ?? [:] { try value.checkNumbers(field: key) }
         guard let number = doubleValue, !["exitCode", "retryMax", "status"].contains(field) else { return }

@@ -1,3 +1,5 @@
+import WireJSON
+
 /// A trie of path templates, in which a lookup takes one step per segment.
 struct RouteTable: Sendable {
     private struct Node: Sendable {
@@ -66,6 +68,7 @@ struct RouteTable: Sendable {
     }
 
     private func find(_ segments: ArraySlice<String>, node: Int, _ values: inout [String]) -> Int? {
+        if CallStack.isLow { return CallStack.extended { find(segments, node: node, &values) } }
         guard let segment = segments.first else { return nodes[node].route }
         let rest = segments.dropFirst()
         if let child = nodes[node].literals[segment], let route = find(rest, node: child, &values) { return route }
@@ -89,6 +92,7 @@ struct RouteTable: Sendable {
     private static func read(
         _ text: Substring, _ pieces: ArraySlice<PathTemplate.Piece>, _ values: inout [String]
     ) -> Bool {
+        if CallStack.isLow { return CallStack.extended { read(text, pieces, &values) } }
         guard let piece = pieces.first else { return text.isEmpty }
         let later = pieces.dropFirst()
         switch piece {

@@ -23,6 +23,7 @@ extension Schema {
 extension SchemaShape {
     /// Passes each part of `value` that a schema describes through `change`, innermost first.
     fileprivate func rewriting(_ value: JSON, _ change: (JSON, SchemaShape) -> JSON) -> JSON {
+        if CallStack.isLow { return CallStack.extended { rewriting(value, change) } }
         switch value {
         case .array(let elements):
             let shape = elementShape

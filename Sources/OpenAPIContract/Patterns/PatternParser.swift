@@ -1,3 +1,5 @@
+import WireJSON
+
 /// Parses an ECMA-262 regular expression. As in browsers, an unescaped `{` or `]` may be a literal.
 struct PatternParser {
     let scalars: [Unicode.Scalar]
@@ -18,6 +20,7 @@ struct PatternParser {
     }
 
     private mutating func choice() throws(PatternError) -> PatternNode {
+        if CallStack.isLow { return try CallStack.extended { () throws(PatternError) in try choice() } }
         var branches = [try sequence()]
         while take("|") { branches.append(try sequence()) }
         return branches.count == 1 ? branches[0] : .choice(branches)

@@ -1,3 +1,5 @@
+import WireJSON
+
 /// A regular expression that is compiled to NFA instructions for `PatternMatcher`.
 struct PatternProgram: Sendable {
     enum Instruction: Sendable {
@@ -43,6 +45,9 @@ struct PatternProgram: Sendable {
 
     /// Appends the instructions for `tree`. `isBackward` is true inside a lookbehind, which matches from right to left.
     private mutating func emit(_ tree: PatternNode, isBackward: Bool) throws(PatternError) {
+        if CallStack.isLow {
+            return try CallStack.extended { () throws(PatternError) in try emit(tree, isBackward: isBackward) }
+        }
         emittedCount += 1
         guard emittedCount < Self.maximumSize else {
             throw PatternError(reason: .unsupported("an expression of this size"), offset: 0)

@@ -4,6 +4,7 @@ import WireJSON
 extension JSON {
     /// Whether both are the same value in the sense of `enum`, `const` and `uniqueItems`.
     func isSame(as other: JSON) -> Bool {
+        if CallStack.isLow { return CallStack.extended { isSame(as: other) } }
         switch (self, other) {
         case (.null, .null): return true
         case (.bool(let left), .bool(let right)): return left == right
@@ -45,6 +46,7 @@ extension JSON {
 
     /// Hashes the value consistently with `isSame(as:)`.
     func hashAsSame(into hasher: inout Hasher) {
+        if CallStack.isLow { return CallStack.extended { hashAsSame(into: &hasher) } }
         switch self {
         case .null: hasher.combine(0)
         case .bool(let flag): hasher.combine(flag)

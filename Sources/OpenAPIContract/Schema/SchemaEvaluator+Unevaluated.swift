@@ -56,6 +56,7 @@ extension SchemaEvaluator {
     }
 
     private mutating func markSeenElements(of elements: [JSON], _ node: SchemaNode, _ seen: inout [Bool]) {
+        if CallStack.isLow { return CallStack.extended { markSeenElements(of: elements, node, &seen) } }
         if let rules = node.rules.array {
             for index in elements.indices where index < rules.prefixItems.count || rules.items != nil {
                 seen[index] = true
@@ -73,6 +74,7 @@ extension SchemaEvaluator {
     }
 
     private mutating func markSeenMembers(of object: JSONObject, _ node: SchemaNode, _ seen: inout [Bool]) {
+        if CallStack.isLow { return CallStack.extended { markSeenMembers(of: object, node, &seen) } }
         if let rules = node.rules.object {
             for (index, member) in object.members.enumerated() where !seen[index] {
                 seen[index] =

@@ -21,7 +21,7 @@ struct SchemaEvaluator {
     private var stepsLeft: Int
     private var isExhausted = false
 
-    /// The recursion limit. It exceeds the nesting of the deepest accepted body, and is too low to overflow the stack.
+    /// The recursion limit. It exceeds the nesting of the deepest accepted body.
     private static let maximumDepth = 800
     /// The limit on schema evaluations in one validation. A recursive schema with alternatives can double the work at
     /// each level. A body of 8 MiB with ordinary schemas stays below the limit.
@@ -92,6 +92,7 @@ struct SchemaEvaluator {
     }
 
     private mutating func checkRules(_ value: JSON, _ node: SchemaNode) -> Bool {
+        if CallStack.isLow { return CallStack.extended { checkRules(value, node) } }
         if let always = node.rules.always {
             return always || fail(node, "false", expected: "nothing at all", found: value.shortDescription)
         }

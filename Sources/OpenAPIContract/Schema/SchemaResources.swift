@@ -41,7 +41,8 @@ struct SchemaResources {
     }
 
     private static func mentionsIdentifiers(_ json: JSON) -> Bool {
-        switch json {
+        if CallStack.isLow { return CallStack.extended { mentionsIdentifiers(json) } }
+        return switch json {
         case .object(let object):
             object.members.contains { key, value in
                 key == "$id" || key == "$anchor" || key == "$dynamicAnchor" || mentionsIdentifiers(value)
@@ -67,6 +68,7 @@ struct SchemaResources {
     }
 
     private mutating func scan(_ schema: JSON, at location: SchemaLocation, base: String) {
+        if CallStack.isLow { return CallStack.extended { scan(schema, at: location, base: base) } }
         guard scanned.insert(location).inserted, case .object(let members) = schema else { return }
         var base = base
         if let id = members["$id"]?.stringValue {

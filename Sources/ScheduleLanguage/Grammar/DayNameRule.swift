@@ -1,3 +1,5 @@
+internal import WireJSON
+
 /// Days of the week by name: lists, ranges, groups.
 ///
 /// Documented: schedule-language 5, point 5.
@@ -86,6 +88,7 @@ extension Reader {
 
     /// "weekdays", "business days", "weekends", "weeknights".
     func dayGroup(_ index: Int) -> DaysFound? {
+        if CallStack.isLow { return CallStack.extended { dayGroup(index) } }
         func group(_ days: Set<Int>, isPlural: Bool, _ next: Int) -> DaysFound {
             (DayNames(days: days, repetition: isPlural ? .always : .single, isGroup: true), next)
         }

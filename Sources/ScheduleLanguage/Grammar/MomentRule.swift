@@ -1,3 +1,5 @@
+internal import WireJSON
+
 /// Days and times relative to now.
 ///
 /// Documented: schedule-language 5, point 8.
@@ -113,6 +115,7 @@ extension Reader {
 
     /// What a distance is counted from, and in which direction: "from now", "before Easter".
     private func origin(_ index: Int) throws(Refusal) -> (day: DayReference, sign: Int, next: Int)? {
+        if CallStack.isLow { return try CallStack.extended { () throws(Refusal) in try origin(index) } }
         if let next = fromNow(index) { return (.today, 1, next) }
         guard let place = after(index, "before|prior to|after|from"), let base = try knownDay(place) else {
             return nil

@@ -1,3 +1,5 @@
+internal import WireJSON
+
 /// Both ends of a schedule at once: "from March 1 to March 31", "this week", "in 2026".
 ///
 /// Documented: schedule-language 5, point 9.
@@ -19,6 +21,7 @@ extension Reader {
 
     /// "from March 1 to March 31", "between June 1 and June 10"
     func dateRange(_ start: Int) throws(Refusal) -> KindsFound? {
+        if CallStack.isLow { return try CallStack.extended { () throws(Refusal) in try dateRange(start) } }
         if let found = try plainRange(start) ?? wholeMonthOrYear(start) { return found }
         if isWord(start, "during for in over throughout"), let place = behindEvent(start + 1),
             let found = try plainRange(place).or(try datesOfMonth(place)).or(try dateRange(place))

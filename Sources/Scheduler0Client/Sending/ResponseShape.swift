@@ -1,3 +1,5 @@
+import WireJSON
+
 /// What tells an operation's result from another JSON object, such as a gateway's message or a page of a list.
 ///
 /// The API's types decode any object, because servers omit empty fields. Without this check, a write that never reached
@@ -21,6 +23,7 @@ enum ResponseShape {
 
     /// Throws a `DecodingError` unless the decoder's value has this shape.
     func check(_ decoder: any Decoder) throws {
+        if CallStack.isLow { return try CallStack.extended { try check(decoder) } }
         if case .unchecked = self { return }
         if var list = try? decoder.unkeyedContainer() {
             while !list.isAtEnd { try check(list.superDecoder()) }

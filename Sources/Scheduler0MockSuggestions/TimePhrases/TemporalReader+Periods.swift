@@ -1,4 +1,5 @@
 import CivilTime
+import WireJSON
 
 extension TemporalReader {
     /// Parses "next week", "this month", "next year" or "this weekend". "Early", "mid" and "late" are ignored.
@@ -96,6 +97,7 @@ extension TemporalReader {
 
     /// "End of tomorrow", "end of Friday".
     private func endOfDay(at index: Int) -> Found<Day>? {
+        if CallStack.isLow { return CallStack.extended { endOfDay(at: index) } }
         guard text(index) != "end", let day = day(at: index, nil), day.value.precision == .day else { return nil }
         return Found(value: ending(day.value.date), end: day.end)
     }

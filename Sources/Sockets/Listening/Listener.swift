@@ -39,7 +39,7 @@ public final class Listener: Sendable {
 
     /// Binds the address. Connections wait in the backlog until ``accept(_:)`` is called.
     public static func bind(_ address: Address, connectionLimit: Int) async throws(StartError) -> Listener {
-        if case .unix(let path) = address { try await refuseTakenSocket(path) }
+        if await isTaken(address) { throw StartError("cannot listen on \(address): the address is in use") }
         let connections = OpenConnections(limit: min(connectionLimit, DescriptorLimit.connections))
         let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .serverChannelOption(.backlog, value: 4_096)
@@ -66,13 +66,26 @@ public final class Listener: Sendable {
         }
     }
 
-    /// Throws if another server listens on the socket file. Binding replaces the file, which is right only after a
-    /// crash.
-    private static func refuseTakenSocket(_ path: String) async throws(StartError) {
-        let client = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-        guard let other = try? await client.connect(unixDomainSocketPath: path).get() else { return }
-        other.close(promise: nil)
-        throw StartError("cannot listen on \(path): the address is in use")
+    /// Whether another server listens there, in the cases in which binding would succeed anyway. It replaces a socket
+    /// file, and macOS lets a loopback address and the wildcard share a port.
+    private static func isTaken(_ address: Address) async -> Bool {
+        guard let target = localTarget(of: address) else { return false }
+        let client = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton).connectTimeout(.milliseconds(500))
+        guard let other = try? await client.connect(to: target).get() else { return false }
+        defer { other.close(promise: nil) }
+        // A socket connects to itself if the system happens to give it the same port.
+        return other.localAddress != target
+    }
+
+    private static func localTarget(of address: Address) -> SocketAddress? {
+        switch address {
+        case .unix(let path): try? SocketAddress(unixDomainSocketPath: path)
+        case .tcp(_, let port) where !(1...65_535).contains(port): nil
+        case .tcp("0.0.0.0", let port), .tcp("127.0.0.1", let port): try? .init(ipAddress: "127.0.0.1", port: port)
+        case .tcp("::", let port), .tcp("::1", let port): try? .init(ipAddress: "::1", port: port)
+        case .tcp("localhost", let port): try? .makeAddressResolvingHost("localhost", port: port)
+        case .tcp: nil
+        }
     }
 
     /// Starts to accept connections, beginning with those in the backlog.

@@ -67,6 +67,7 @@ struct ExportedSeed: Sendable {
 
     /// The mock stores no U+0000, no unknown status, and no date outside the years 0 to 9999 in UTC.
     private static func storable(_ value: JSON, in field: String) -> JSON {
+        if CallStack.isLow { return CallStack.extended { storable(value, in: field) } }
         if let items = value.arrayValue { return .array(items.map { storable($0, in: field) }) }
         guard let text = value.stringValue else { return value }
         if field == "status", JobStatus(rawValue: text) == nil { return .string(JobStatus.inactive.rawValue) }

@@ -34,6 +34,7 @@ struct StopRequest: Sendable {
 
     /// Call this before any other thread exists, so that all threads inherit the blocked signals.
     static func listen() {
+        ignoreBrokenPipes()
         var blocked = signalSet(signals)
         pthread_sigmask(SIG_BLOCK, &blocked, nil)
         DispatchQueue(label: "signals").async { while true { next()?.deliver() } }
@@ -123,6 +124,9 @@ func signalSet(_ signals: [Int32]) -> sigset_t {
     for signal in signals { sigaddset(&set, signal) }
     return set
 }
+
+/// A reader that leaves, as in `serve | head -1`, is no request to stop. SwiftNIO does this too, but only on Linux.
+private func ignoreBrokenPipes() { signal(SIGPIPE, SIG_IGN) }
 
 private func isIgnored(_ number: Int32) -> Bool {
     let action = signal(number, SIG_IGN)

@@ -79,10 +79,11 @@ final class Program: Sendable {
         }
     }
 
-    /// The program lies beside the tests.
-    private static var url: URL {
-        URL(fileURLWithPath: CommandLine.arguments[0]).deletingLastPathComponent()
-            .appendingPathComponent("scheduler0-mock")
+    /// The program lies beside the tests. On macOS those are a bundle, whose path is an argument of SwiftPM's helper.
+    static var url: URL {
+        let tests = CommandLine.arguments.first { $0.contains(".xctest") } ?? CommandLine.arguments[0]
+        return URL(fileURLWithPath: tests.replacing(/\/Contents\/MacOS\/[^\/]+$/, with: ""))
+            .deletingLastPathComponent().appendingPathComponent("scheduler0-mock")
     }
 }
 

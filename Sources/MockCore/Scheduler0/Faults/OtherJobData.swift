@@ -35,6 +35,7 @@ struct OtherJobData {
     }
 
     private func resembling(_ value: JSON) -> JSON {
+        if CallStack.isLow { return CallStack.extended { resembling(value) } }
         if let object = value.objectValue {
             return .object(JSONObject(object.members.map { (key: $0.key, value: resembling($0.value)) }))
         }
