@@ -54,7 +54,8 @@ extension WebhookInbox {
             inbox.receive(method: webhook.method, target: webhook.target, headers: webhook.headers, body: webhook.body)
         }
         try await listener.serve {
-            HTTPResponse(status: spoiler?.deliver($0, to: receive) ?? receive($0), body: .empty)
+            let status = spoiler?.deliver($0, to: receive) ?? receive($0)
+            return HTTPResponse(status: status, headers: inbox.headers(for: status), body: .empty)
         }
         return (inbox, listener)
     }

@@ -123,3 +123,15 @@ def test_the_listener_accepts_only_the_paths_of_its_run():
         with gateway(respond) as front:
             run("contract", "--base-url", front.url, *OPERATOR, "--only", "webhooks", *LISTEN)
     assert statuses == [404, 404, 404, 200]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("profile, code", [("documented", 1), ("server", 0)])
+def test_an_empty_unique_id_is_found_without_the_documents_rule(tmp_path, profile, code):
+    document = json.loads(run("openapi").stdout)
+    del document["components"]["schemas"]["Execution"]["properties"]["uniqueId"]["x-documented"]
+    (tmp_path / "own.json").write_text(json.dumps(document))
+    with mock(quirk=["outcomes-have-no-identity"]) as url:
+        options = ["--only", "runs", "--openapi", tmp_path / "own.json", "--profile", profile]
+        result = run("contract", "--base-url", url, *OPERATOR, *options)
+    assert result.returncode == code and "without a uniqueId" in result.stdout

@@ -123,7 +123,8 @@ def test_other_runs_do_not_wait(cluster, server):
 def test_the_scenarios_that_skip_the_measurement_create_no_job(cluster):
     names = [line.split()[0] for line in run("contract", "--list").stdout.splitlines()]
     with_jobs = "bodies paging projects job consistency batches local execu features prompts schedule iso runs webhooks"
-    others = [name for name in names if not name.startswith((*with_jobs.split(), "cluster", "quotas"))]
+    with_jobs += " cluster quotas side-effects unknown-fields"
+    others = [name for name in names if not name.startswith(tuple(with_jobs.split()))]
     node = RestartedNode(node_2026(cluster), lead=30)
     result, _ = through(node, "contract", *OPERATOR, *SERVER, "--only", ",".join([*others, "executors"]))
     assert (result.returncode, node.tasks) == (0, 0), result.stdout + result.stderr
@@ -141,7 +142,6 @@ def test_a_plain_key_is_told_what_may_have_ended_the_node(cluster):
     assert node.has_crashed and re.search("RED: .*a possible cause: a node that has been restarted", result.stdout)
 
 
-@pytest.mark.slow
 def test_calibrate_reports_no_next_time_for_a_one_time_job(cluster):
     result, requests = through(node_2026(cluster), "calibrate", *OPERATOR)
     bodies = [json.loads(each.body) for each in requests if each.path.endswith("/executions") and each.body]

@@ -80,7 +80,7 @@ struct ServerCheck: Sendable {
             if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
             switch error {
             case .refused(let refusal) where refusal.status == 401:
-                throw CouldNotRun("\(client.baseURL) rejects the credentials: \(refusal.message)")
+                throw rejection(by: client, ": \(refusal.message)")
             case .unreachable, .timedOut, .cancelled, .invalidBaseURL: throw CouldNotRun("\(client.baseURL): \(error)")
             case .refused(let refusal) where refusal.status == 404: return try await isAdminWithoutCluster(client)
             // A gateway may block `/cluster` for everyone, so an operator counts as an admin even after a 403.
@@ -88,6 +88,13 @@ struct ServerCheck: Sendable {
             case .redirected, .undecodable, .taskFailed: return true
             }
         }
+    }
+
+    private func rejection(by client: Scheduler0, _ detail: String = "") -> CouldNotRun {
+        let lacksAccount = target.operatorLogin == nil && target.account == nil
+        let advice =
+            lacksAccount ? "; an API key needs its account: give --account-id or set SCHEDULER0_ACCOUNT_ID" : ""
+        return CouldNotRun("\(client.baseURL) rejects the credentials\(detail)\(advice)")
     }
 
     /// The fallback for a server without `/cluster`, whose 404 says nothing about the credentials.
@@ -98,7 +105,7 @@ struct ServerCheck: Sendable {
             return try? await recorder.unrecorded(request, timeout: options.timeout).status
         }
         if await status("/projects?limit=1&offset=0") == 401 {
-            throw CouldNotRun("\(client.baseURL) rejects the credentials")
+            throw rejection(by: client)
         }
         if target.operatorLogin != nil { return true }
         return await status("/accounts/\(target.account ?? 1)") == 200

@@ -11,7 +11,9 @@ extension Suite {
     package func calibrate(progress: @escaping @Sendable (Check) -> Void) async throws(CouldNotRun) -> Calibration {
         let session = session(progress)
         var calibration = try await session.run { server, client async throws(CouldNotRun) in
-            let callers = try await Self.probingCallers(session, client, isAdmin: server.isAdmin(client))
+            let isAdmin = try await server.isAdmin(client)
+            if isAdmin { try await QuietWait.run(as: client, session) }
+            let callers = try await Self.probingCallers(session, client, isAdmin: isAdmin)
             try await session.catchUpWithQueue(callers)
             if let reason = session.recorder.report.outage { throw CouldNotRun("\(client.baseURL): \(reason)") }
             var calibration = await session.probe(Probe.all, callers, stopsAtOutage: true, progress: progress)

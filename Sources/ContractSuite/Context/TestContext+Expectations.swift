@@ -49,7 +49,7 @@ extension TestContext {
     }
 
     /// An unset field can be absent, null or its type's empty value.
-    private static func agree(_ first: JSON?, _ second: JSON?) -> Bool {
+    static func agree(_ first: JSON?, _ second: JSON?) -> Bool {
         let unset: [JSON] = [.null, "", 0, false, []]
         return first == second || unset.contains(first ?? .null) && unset.contains(second ?? .null)
     }

@@ -78,6 +78,12 @@ extension TestContext {
         try await compare()
     }
 
+    /// Skips the current check, whose set-up has met a fault that another check reports. A more exact reason stays.
+    func skippedForSetUp(_ error: any Error) -> any Error {
+        let isExplained = recorder.state.withLock { $0.seen.skipReason != nil || $0.seen.missingScope != nil }
+        return isExplained ? error : skipped(because: SkipReason.notAccepted)
+    }
+
     /// Marks the current check as skipped, and returns the error with which to end it.
     func skipped(because reason: String) -> any Error {
         recorder.skipCheck(because: reason)

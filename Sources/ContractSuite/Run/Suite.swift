@@ -108,6 +108,7 @@ package struct Suite: Sendable {
         let isAdmin = try await server.isAdmin(client)
         let isMock = await MockProof(client: client, recorder: session.recorder, timeout: options.timeout).holds()
         session.recorder.state.withLock { $0.permissions.isMock = isMock }
+        if isAdmin, scenarios.contains(where: Scenarios.createsJobs) { try await QuietWait.run(as: client, session) }
         let setup = AccountSetup(target: target, recorder: session.recorder, options: options)
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else {
             session.skip(scenarios, because: "the setup failed")

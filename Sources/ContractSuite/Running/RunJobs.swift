@@ -10,12 +10,17 @@ enum RunJobs: CaseIterable, Sendable {
     case inactive, cron, interval, zoned, dated, oneTime, batch, ending, starting, sparse, stepped, longIntervals
     /// One job for each ``SpecField``, whose spec matches in all other fields.
     case nearMisses
+    /// Each has a range of two seconds. One that runs twice is enough, because a busy server can skip a run.
+    case ranges
+    /// This job starts in 2099, and is updated.
+    case distant
     /// This job is due after all that must not run. Once its run is in the log, theirs would be there too.
     case witness
 
     static let witnessSecond: Int64 = 4
     /// When the jobs that run most often end.
     static let lastSecond: Int64 = 32
+    static let rangeStarts: [Int64] = [0, 2, 6]
     static let intervalSeconds: Int64 = 3
     static let maximumRuns = allCases.map(\.maximumRuns).reduce(0, +)
 
@@ -26,7 +31,8 @@ enum RunJobs: CaseIterable, Sendable {
     /// `endDate` that lies between two runs.
     private var maximumRuns: Int64 {
         switch self {
-        case .inactive: 0
+        case .inactive, .distant: 0
+        case .ranges: 6
         case .oneTime, .witness: 1
         case .deleted, .inDeletedProject, .paused, .resumed, .updated, .ending, .starting, .sparse, .stepped: 2
         case .shortened, .longIntervals: 4
@@ -67,7 +73,7 @@ enum RunJobs: CaseIterable, Sendable {
         case .resumed where job.spec?.isEmpty == false:
             try await timeline.update(job) { $0.status = .inactive }
             try await timeline.update(job) { $0.status = .active }
-        case .updated: try await timeline.update(job) { $0.data = "updated" }
+        case .updated, .distant: try await timeline.update(job) { $0.data = "updated" }
         case .shortened: try await timeline.update(job) { $0.endDate = Timestamp(timeline.date(1)) }
         case .extended: try await timeline.update(job) { $0.endDate = timeline.job(0, at: Self.thinningOut).endDate }
         default: break
@@ -109,6 +115,14 @@ enum RunJobs: CaseIterable, Sendable {
             }
         case .stepped:
             return [timeline.job(executor, spec: "\(timeline.start.secondsRoundedDown % 3)-59/3 * * * * *", to: 3)]
+        case .ranges:
+            return Self.rangeStarts.compactMap { second in
+                timeline.rangeSpec(from: second).map { timeline.job(executor, spec: $0, from: second, to: second + 1) }
+            }
+        case .distant:
+            var job = timeline.job(executor, spec: "@yearly")
+            (job.startDate, job.endDate) = ("2099-01-01T00:00:00Z", "2099-01-01T00:00:01Z")
+            return [job]
         case .oneTime: return [timeline.job(executor)]
         // The real server stores a batch in parts of eleven. Read in source: server-behaviour 5.
         case .batch: return Array(repeating: timeline.job(executor), count: 12)

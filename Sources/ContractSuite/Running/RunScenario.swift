@@ -2,6 +2,7 @@ import CivilTime
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
 
 /// Checks in the execution log that jobs run when they should, and only then. A failed run counts as a run.
 struct RunScenario: Sendable {
@@ -20,6 +21,7 @@ struct RunScenario: Sendable {
         try await runs?.checkEffects()
         try await runs?.checkLoggedTimes()
         try await runs?.checkIdentity()
+        try await runs?.checkRanges()
     }
 
     /// Why the report says nothing about running, or nil if it does.
@@ -119,8 +121,8 @@ struct RunScenario: Sendable {
         try await expectAtMost(
             2, "no job runs after an endDate that an update has set", "at most the 2 runs up to the new endDate",
             all(.shortened))
-        try await test.check("no job runs before its startDate", "listExecutions") {
-            for job in RunJobs.allCases.flatMap({ all($0) }) {
+        let obeysStart: Void? = try await test.check("no job runs before its startDate", "listExecutions") {
+            for job in RunJobs.allCases.filter({ $0 != .distant }).flatMap({ all($0) }) {
                 // The clocks of a cluster's nodes differ slightly.
                 guard let start = job.startDate?.instant,
                     let first = log.attempts(of: job).compactMap(\.dateCreated?.instant).min(),
@@ -130,6 +132,9 @@ struct RunScenario: Sendable {
                     "no run before startDate", found: "one of job \(job.id) at \(first), before \(start)")
             }
         }
+        let title = "an update does not run a distant job"
+        guard obeysStart != nil else { return test.skip(title, because: "other jobs run before their start too") }
+        try await expectAtMost(0, title, "no run of the updated job that starts in 2099", all(.distant))
     }
 
     private func checkSpecs() async throws(Stop) {
@@ -212,8 +217,31 @@ struct RunScenario: Sendable {
 
     private func checkIdentity() async throws(Stop) {
         try await test.check("a run is logged with a uniqueId", "listExecutions") {
-            // The schema has this rule.
-            _ = try await test.client.listExecutions(.init(limit: 100, projectID: timeline.project))
+            let rows = try await test.client.listExecutions(.init(limit: 100, projectID: timeline.project)).items
+            // The built-in document has this rule too. The same cause lets a quirk or a baseline excuse either.
+            let isReported = test.recorder.state.withLock { state in
+                state.seen.findings.contains { $0.cause.id.hasSuffix("uniqueId") }
+            }
+            guard !isReported, let row = rows.first(where: \.uniqueID.isEmpty) else { return }
+            test.recorder.addToCheck(
+                test.recorder.finding(
+                    cause: Cause.emptyUniqueID, "a run of job \(row.jobID) is logged without a uniqueId",
+                    advice: "give every row the uniqueId of its run; --profile server accepts an empty one"))
+        }
+    }
+
+    private func checkRanges() async throws(Stop) {
+        try await test.check("a range in a spec includes its end", "listExecutions") {
+            func hasRunTwice(_ kind: RunJobs, _ log: RunLog) -> Bool { all(kind).contains { log.runCount(of: $0) > 1 } }
+            if hasRunTwice(.ranges, log) { return }
+            let due = timeline.localTime(of: (RunJobs.rangeStarts.last ?? 0) + 1)
+            let log = try await test.pollLog(due: due, { try await RunLog(of: timeline) }, isEmpty: \.isEmpty) {
+                hasRunTwice(.ranges, $0)
+            }
+            if hasRunTwice(.ranges, log) { return }
+            guard hasRunTwice(.ending, log) else { throw test.skipped(because: "a simpler job has not run either") }
+            throw log.mismatch(
+                "a run at each end of a range", found: "at most one for \(all(.ranges).compactMap(\.spec))")
         }
     }
 

@@ -50,6 +50,13 @@ extension Timeline {
         return ([list(seconds.map { local($0).second })] + fields).joined(separator: " ")
     }
 
+    /// A spec whose ranges of seconds, minutes and hours all end at the next second. It is nil if that begins a minute.
+    func rangeSpec(from second: Int64) -> String? {
+        let end = CivilDateTime(clockSeconds: date(second + 1).secondsRoundedDown)
+        guard end.second > 0 else { return nil }
+        return [end.second, end.minute, end.hour].map { $0 > 0 ? "\($0 - 1)-\($0) " : "0 " }.joined() + "* * *"
+    }
+
     /// A job that runs at these seconds. It ends on the last, because the real server would otherwise run it once more.
     func job(_ executor: Int64, at seconds: [Int64]) -> JobCreate {
         job(executor, spec: spec(at: seconds), to: seconds.last ?? Self.length)

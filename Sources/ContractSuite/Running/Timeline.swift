@@ -42,8 +42,8 @@ struct Timeline: Sendable {
         Timeline, Jobs
     ) {
         try await requireMovingClock(test)
-        // The set-up needs up to 110 requests, which `--rate` may spread out.
-        var lead = Duration.seconds(2) + test.recorder.interval * 110
+        // The set-up needs up to 120 requests, which `--rate` may spread out.
+        var lead = Duration.seconds(2) + test.recorder.interval * 120
         for _ in 1...attempts {
             let began = ContinuousClock.now
             let (project, now) = try await datedProject(test)

@@ -42,6 +42,11 @@ package final class WebhookInbox: Sendable {
         baseURL + path(of: executor) + (executor == .put ? "?\(WebhookJobs.query)" : "")
     }
 
+    /// The headers of the listener's response with this status.
+    package func headers(for status: Int) -> [(String, String)] {
+        status == WebhookJobs.redirecting.status ? [("Location", url(of: .redirected))] : []
+    }
+
     /// Keeps a request if it is for one of this run's executors, and returns the status with which to respond.
     ///
     /// - Parameter body: This is nil if the listener has rejected it for its size.

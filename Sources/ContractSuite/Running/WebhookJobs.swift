@@ -10,11 +10,13 @@ enum WebhookJobs: String, CaseIterable, Sendable {
     /// An update moves this job here from the executor `post`, and gives it other data and a retry.
     case moved
     case get, delete, invoked
+    /// The listener redirects the first to the second, which is only a path and no executor.
+    case redirecting, redirected
 
     /// A gateway may drop a GET or DELETE that has a body, so only their method is checked. `invoked` has no job.
-    static let fullyChecked = allCases.filter { ![.get, .delete, .invoked].contains($0) }
-    /// The 17 one-time jobs and 5 retries, 6 runs of the recurring jobs, and 4 calls of `moved`.
-    static let maximumRuns: Int64 = 32
+    static let fullyChecked = allCases.filter { ![.get, .delete, .invoked, .redirecting, .redirected].contains($0) }
+    /// The 18 one-time jobs and 5 retries, 6 runs of the recurring jobs, and 4 calls of `moved`.
+    static let maximumRuns: Int64 = 33
     /// When the last retry is due, with the real server's pause of 5 s. Read in source: server-behaviour 6.4.
     static let lastRetrySecond: Int64 = 12
     static let recurringSeconds: [Int64] = [0, 3, 6]
@@ -35,6 +37,7 @@ enum WebhookJobs: String, CaseIterable, Sendable {
         case .put: 204
         case .updated: 202
         case .aggregating: 201
+        case .redirecting: 307
         case .rejecting: 404
         case .failing, .recurringFailure, .moved: 500
         default: 200
@@ -82,8 +85,8 @@ enum WebhookJobs: String, CaseIterable, Sendable {
         case .aggregating: [0, 0, 0]
         case .failing: [0, 0, 1, 1, 2]
         case .rejecting: [1]
-        case .recurring, .recurringFailure, .moved, .get, .delete: [0]
-        case .invoked: []
+        case .recurring, .recurringFailure, .moved, .get, .delete, .redirecting: [0]
+        case .invoked, .redirected: []
         }
     }
 

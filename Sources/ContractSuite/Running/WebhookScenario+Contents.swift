@@ -34,7 +34,7 @@ extension WebhookScenario {
                 found: ids.isEmpty ? "none" : "the job IDs \(ValueText.of(ids))")
         }
         try await check("a webhook has its executor's method") {
-            for webhook in inbox.webhooks {
+            for webhook in inbox.webhooks where webhook.executor != .redirected {
                 try test.expectEqual(webhook.method, webhook.executor.method, "the method")
             }
         }

@@ -25,7 +25,7 @@ struct WebhookScenario: Sendable {
         guard let webhooks = try await test.check(title, nil, { try await WebhookScenario(test, inbox) }) else {
             return
         }
-        let isAnyReadable = inbox.webhooks.contains { $0.defect == nil }
+        let isAnyReadable = inbox.webhooks.contains { $0.defect == nil && $0.executor != .redirected }
         if isAnyReadable { try await webhooks.checkRetries() }
         try await webhooks.checkReadability()
         guard isAnyReadable else { return }
@@ -33,6 +33,7 @@ struct WebhookScenario: Sendable {
         try await webhooks.checkBodies()
         try await webhooks.checkPreviousRuns()
         try await webhooks.checkLog()
+        try await webhooks.checkRedirect()
         try await webhooks.checkEffects()
         try await webhooks.checkInvocation()
     }
@@ -41,7 +42,9 @@ struct WebhookScenario: Sendable {
     private init(_ home: TestContext, _ inbox: WebhookInbox) async throws {
         let test = try await Timeline.context(home, executions: WebhookJobs.maximumRuns)
         var executors: [WebhookJobs: Int64] = [:]
-        for kind in WebhookJobs.allCases { executors[kind] = try await kind.createExecutor(inbox, test) }
+        for kind in WebhookJobs.allCases where kind != .redirected {
+            executors[kind] = try await kind.createExecutor(inbox, test)
+        }
         self.inbox = inbox
         self.executors = executors
         var quota: Quota?
@@ -159,6 +162,28 @@ struct WebhookScenario: Sendable {
                     "state \(rule.state.rawValue) (\(rule.state))",
                     found: "the states \(ValueText.of(log.attempts(of: job).map(\.state))) for job \(job.id)")
             }
+        }
+    }
+
+    private func checkRedirect() async throws(Stop) {
+        try await check("a webhook follows a 307 with its method and body, and succeeds") {
+            guard let job = created[.redirecting]?.first, let first = webhooks(of: job).first else {
+                throw test.skipped(because: "no such webhook has arrived")
+            }
+            let second = try await test.poll(deadline: timeline.deadline(after: 0)) {
+                webhooks(of: job).first { $0.executor == .redirected }
+            } until: {
+                $0 != nil
+            }
+            try test.expect(
+                second?.method == first.method, "the same request at the Location of the 307",
+                found: second.map { "a \($0.method)" } ?? "none with job \(job.id)")
+            let log = try await test.pollLog({ try await RunLog(of: timeline) }, isEmpty: \.isEmpty) {
+                !$0.attempts(of: job).isEmpty
+            }
+            func hasSucceeded(_ job: Job) -> Bool { log.attempts(of: job).contains { $0.state == .success } }
+            guard !hasSucceeded(job), jobs[.post]?.contains(where: hasSucceeded) == true else { return }
+            throw log.mismatch("a success after the redirect", found: "none for job \(job.id)")
         }
     }
 

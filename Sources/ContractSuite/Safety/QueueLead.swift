@@ -1,5 +1,4 @@
 import CivilTime
-import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import Synchronization
@@ -15,8 +14,7 @@ final class QueueLead {
         "a possible cause: a node that has been restarted ends if jobs are created while it calls a one-time job "
         + "(see real-clusters.md)"
     private static let maximum: Int64 = 200
-    /// The jobs of a queue row of this age are taken to be idle.
-    private static let idleSeconds: Int64 = 60
+    private static let idleSeconds = NodeActivity.idleAge.milliseconds / 1_000
 
     private typealias Row = (id: Int64, date: Instant?)
 
@@ -39,8 +37,9 @@ final class QueueLead {
             if let row = try? await newestRow(), row.id > newest.id {
                 let reason = "\(state), and another client is creating jobs, so this run could end the node"
                 guard !test.options.mayHarm else { return warn(reason) }
-                throw CouldNotRun(
-                    "\(reason). Run it while nobody creates jobs, or with --may-harm (see real-clusters.md)")
+                let accounts = (test.callers.accounts?.made ?? []).map { String($0) }.joined(separator: ", ")
+                let made = accounts.isEmpty ? "" : ", and made the accounts \(accounts)"
+                throw CouldNotRun("\(reason). The run has already lowered that number\(made). \(QuietWait.remedy)")
             }
             if .now < end {
                 try? await Task.sleep(until: min(end, .now + .seconds(2)))
@@ -95,10 +94,7 @@ final class QueueLead {
         do { return try await work() } catch { return try await work() }
     }
 
-    private func warn(_ text: String) {
-        test.options.inform("warning: \(text)")
-        test.recorder.change { $0.notes.insert(text, at: 0) }
-    }
+    private func warn(_ text: String) { test.recorder.warn(text, test.options) }
 }
 
 extension Session {

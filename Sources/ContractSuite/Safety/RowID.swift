@@ -64,3 +64,8 @@ struct RowID: Hashable, Sendable, CustomStringConvertible {
         return path[prefix.upperBound...].split(separator: "/")
     }
 }
+
+extension RowID {
+    /// The end of the IDs of the row's operations, such as `Job`.
+    var kind: String { collection.prefix(1).uppercased() + collection.dropFirst().dropLast() }
+}

@@ -31,6 +31,9 @@ enum BatchScenario {
         try await test.check("the jobs of a batch do not get each other's values", "createJobs") {
             try await expectOwnValues(test)
         }
+        try await test.check("a job does not inherit the fields that it omits from its batch", "createJobs") {
+            try await expectNoInheritance(fixture, test)
+        }
         for (title, jobs, word) in [
             ("no job", [], "0"), ("101 jobs", (0..<101).map { _ in fixture.job() }, "101"),
         ] {
@@ -71,6 +74,24 @@ enum BatchScenario {
             try await client.deleteProject(fixture.project, deletedBy: test.author)
             let newest = try await client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending)).items
             try test.expectEqual(newest.count { $0.projectID == fixture.project }, 0, "jobs of the project:")
+        }
+    }
+
+    private static func expectNoInheritance(_ fixture: JobFixture, _ test: TestContext) async throws {
+        var (full, bare) = (fixture.job(data: "full"), fixture.job())
+        (full.endDate, full.retryMax, full.timezoneOffset, full.status) = ("2099-06-01T00:00:00Z", 2, 60, .inactive)
+        bare.spec = nil
+        // The first job shows what the server makes of the omitted fields by itself.
+        var stored: [JSON] = []
+        do {
+            for job in try await test.made(by: test.client, [bare]) + test.made(by: test.client, [full, bare]) {
+                stored.append(try test.expect(await test.raw("GET", "/jobs/\(job.id)"), status: 200).data)
+            }
+            try test.expectEqual(stored.count, 3, "jobs in the output:")
+        } catch { throw test.skippedForSetUp(error) }
+        for name in ["spec", "data", "endDate", "retryMax", "timezoneOffset", "status"]
+        where stored[2][name] == stored[1][name] && !TestContext.agree(stored[2][name], stored[0][name]) {
+            test.expectField("that of the job before it", "as in a job of its own", name)
         }
     }
 

@@ -7,14 +7,12 @@ struct DeletionChecks {
     private let row: RowID
     private let test: TestContext
     private let name: String
-    /// The end of the IDs of the row's operations, such as `Job`.
-    private let kind: String
+    private var kind: String { row.kind }
 
     init(_ row: RowID, _ test: TestContext) {
         self.row = row
         self.test = test
         name = String(row.collection.dropLast())
-        kind = name.prefix(1).uppercased() + name.dropFirst()
     }
 
     /// - Parameter afterReading: Checks what else the deletion removes.

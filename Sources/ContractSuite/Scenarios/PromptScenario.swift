@@ -118,11 +118,13 @@ enum PromptScenario {
             ("six channels", ["prompt": .string(sentence), "channels": ["a", "b", "c", "d", "e", "f"]], "channels"),
             ("an unknown timezone", ["prompt": .string(sentence), "timezone": "Mars/Olympus"], "Mars/Olympus"),
         ] as [(String, JSON, String)] {
-            try await test.check("\(title) at \(path) is refused", operation) {
+            try await test.checkRefusedPrompt("\(title) at \(path) is refused", operation, in: test.home.account) {
                 try test.expect(try await test.raw("POST", path, body), status: 400, word)
             }
         }
-        try await test.check("a question at \(path) is refused, with the reason", operation) {
+        try await test.checkRefusedPrompt(
+            "a question at \(path) is refused, with the reason", operation, in: test.home.account
+        ) {
             let answer = try await test.raw("POST", path, ["prompt": .string(question)])
             try test.expect(answer, status: 422)
             try test.expectEqual(

@@ -15,7 +15,7 @@ enum Scenarios {
             AccountScenario.scenario, FeatureScenario.scenario, AISettingsScenario.scenario, PromptScenario.scenario,
             PromptLogScenario.scenario,
             ScheduleScenario.scenario, SuggestionScenario.scenario, SendTimeScenario.scenario,
-            IsolationScenario.scenario,
+            IsolationScenario.scenario, SideEffectScenario.scenario, UnknownFieldScenario.scenario,
             DeterminismScenario.scenario, RunScenario.scenario.runningJobs,
             WebhookScenario.scenario.runningJobs,
             ClusterScenario.scenario, BackupScenario.scenario, RotationScenario.scenario,

@@ -126,7 +126,8 @@ enum ScheduleScenario {
             ),
             ("from a number", 422, ["prompt": 7, "createdBy": .string(test.author)], "prompt"),
         ] as [(String, Int, JSON, String)] {
-            try await test.check("a schedule \(title) is refused", "scheduleFromPrompt") {
+            try await test.checkRefusedPrompt("a schedule \(title) is refused", "scheduleFromPrompt", in: party.account)
+            {
                 // The request names a valid executor, so that only the field under test is wrong.
                 var body = body.objectValue ?? [:]
                 body["executorId"] = .int(executor)

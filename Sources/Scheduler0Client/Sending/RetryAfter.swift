@@ -15,7 +15,7 @@ package enum RetryAfter {
     }
 
     /// Parses an HTTP date, such as `Fri, 25 Dec 2026 10:00:00 GMT`.
-    private static func instant(httpDate text: String) -> Instant? {
+    package static func instant(httpDate text: String) -> Instant? {
         let parts = text.split(separator: " ")
         let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")
         guard parts.count == 6, let month = months.firstIndex(of: parts[2]) else { return nil }

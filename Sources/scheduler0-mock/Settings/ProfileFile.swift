@@ -28,12 +28,8 @@ struct ProfileFile {
     var profile: Profile? { settings["profile"]?.stringValue.flatMap(Profile.init(rawValue:)) }
     var apiLevel: APILevel? { settings["apiLevel"]?.stringValue.flatMap(APILevel.init(rawValue:)) }
 
-    /// Whether the server may have a quirk: the file neither switches it off nor names the profile `documented`.
-    ///
-    /// - Parameter asServer: Whether the profile `server` applies, whatever the file says.
-    func allows(_ quirk: Quirk, asServer: Bool = false) -> Bool {
-        quirks[quirk.name] ?? (asServer || profile != .documented)
-    }
+    /// Only the quirk's own switch says that the server needs no protection. The profile does not.
+    var guardsRestartedNode: Bool { quirks[Quirk.runningJobsAreRequeued.name] != false }
 
     init(path: String) throws(CommandFailure) {
         let json: JSON

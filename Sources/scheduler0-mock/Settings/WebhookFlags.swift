@@ -48,7 +48,7 @@ struct WebhookFlags: ParsableArguments {
                     let status = inbox.receive(
                         method: request.sentMethod, target: request.target, headers: request.headers, body: request.body
                     )
-                    return HTTPResponse(status: status, body: .empty)
+                    return HTTPResponse(status: status, headers: inbox.headers(for: status), body: .empty)
                 } onOversized: { head in
                     inbox.receive(method: head.sentMethod, target: head.target, headers: head.headers, body: nil)
                 }

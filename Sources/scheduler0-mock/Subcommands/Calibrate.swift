@@ -73,7 +73,7 @@ struct Calibrate: ParsableCommand {
         var options = try pace.options(environment)
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
         options.runsJobs = try environment.isSet(runJobs, "run-jobs")
-        options.guardsRestartedNode = expected?.allows(.runningJobsAreRequeued) ?? true
+        options.guardsRestartedNode = expected?.guardsRestartedNode ?? true
         options.inform = { ProgressLine.print("calibrate: \($0)") }
         let suite = Suite(
             target: try server.target(environment), options: options,

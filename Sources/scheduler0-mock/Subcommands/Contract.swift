@@ -163,8 +163,7 @@ struct Contract: ParsableCommand {
     ) throws(CommandFailure) -> (profile: SuiteOptions.Profile, quirks: [String: Bool], mayRequeue: Bool) {
         let file = try profileFile.read(environment)
         let chosen = try environment.value(profile, "profile") ?? (file?.profile == .server ? .server : .documented)
-        let mayRequeue = file?.allows(.runningJobsAreRequeued, asServer: chosen == .server) ?? true
-        return (chosen, file?.quirks ?? [:], mayRequeue)
+        return (chosen, file?.quirks ?? [:], file?.guardsRestartedNode ?? true)
     }
 
     /// Prints the report unless `--report` uses standard output, writes the requested files, and throws if the run

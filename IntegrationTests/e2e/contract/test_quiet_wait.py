@@ -1,0 +1,89 @@
+"""A run only reads until a restarted node is quiet. NodeActivityTests.swift has the windows."""
+
+import json
+from datetime import datetime, timedelta, timezone
+from email.utils import format_datetime
+
+import pytest
+from support.cluster_stand_in import KEY, OPERATOR, envelope, gateway, mock, run
+
+pytestmark = pytest.mark.any_pytest
+
+START = datetime(2020, 1, 1, tzinfo=timezone.utc)
+CONTRACT = ["contract", "--only", "projects"]
+
+
+def date(second):
+    return START + timedelta(seconds=second)
+
+
+def busy(second):
+    return envelope(200, [{"jobId": second, "executionTime": date(second + 3).isoformat()}])
+
+
+def against(schedule_queue, *command, version=2):
+    """Runs a command on a node whose clock gains 50 s after each reading. Returns the seconds of the writes too."""
+    second, writes = 0, []
+
+    def respond(request):
+        nonlocal second
+        if request.method != "GET":
+            writes.append(second)
+        if not request.path.startswith("/cluster/dump/"):
+            return request.send(url)
+        now = second
+        response = envelope(200, [{"id": 1, "version": version, "dateCreated": date(-3600).isoformat()}])
+        if request.path.endswith("/schedule-queue"):
+            response, second = schedule_queue(now), now + 50
+        response.headers["Date"] = format_datetime(date(now), usegmt=True)
+        return response
+
+    with mock(no_admin=True) as url, gateway(respond) as front:
+        return run(*command, "--base-url", front.url, *OPERATOR, "--timeout", 20), writes
+
+
+def test_the_first_write_comes_when_the_node_is_quiet():
+    result, writes = against(lambda second: busy(20) if second < 23 else envelope(200, []), *CONTRACT)
+    assert (result.returncode, writes[0]) == (0, 150), result.stdout + result.stderr
+    assert "waiting until no job that may run only once is due" in result.stderr
+
+
+@pytest.mark.parametrize("command", [[*CONTRACT, "--profile-file"], ["calibrate", "--check"]], ids=lambda each: each[0])
+def test_a_run_that_gives_up_has_written_nothing(tmp_path, command):
+    (tmp_path / "profile.json").write_text(json.dumps({"profile": "documented", "quirks": {"zero-dates": False}}))
+    result, writes = against(busy, *command, tmp_path / "profile.json")
+    assert (result.returncode, writes) == (2, [])
+    assert "not quiet within 90 s" in result.stderr and '"running-jobs-are-requeued": false' in result.stderr
+
+
+def test_may_harm_warns_and_goes_on():
+    result, writes = against(busy, *CONTRACT, "--may-harm")
+    assert (result.returncode, writes[0]) == (0, 150) and "could end the node" in result.stdout
+
+
+def test_a_node_that_ends_during_the_wait_ends_the_run():
+    def ended(_):
+        raise ConnectionError
+
+    result, writes = against(ended, *CONTRACT, "--may-harm")
+    assert (result.returncode, writes) == (2, []) and "stopped responding" in result.stderr
+
+
+@pytest.mark.parametrize("dump", [envelope(404, "not found"), envelope(200, [7])], ids=["missing", "unreadable"])
+def test_a_dump_that_cannot_be_read_stops_nothing(dump):
+    result, _ = against(lambda _: dump, *CONTRACT)
+    assert result.returncode == 0 and "could not be read" in result.stdout and "waiting" not in result.stderr
+
+
+@pytest.mark.parametrize("version, is_guarded", [(1, True), (2, False)], ids=["new node", "switched off"])
+def test_other_runs_do_not_wait(tmp_path, version, is_guarded):
+    (tmp_path / "profile.json").write_text(json.dumps({"quirks": {"running-jobs-are-requeued": is_guarded}}))
+    result, writes = against(busy, *CONTRACT, "--profile-file", tmp_path / "profile.json", version=version)
+    assert (result.returncode, writes[0]) == (0, 0)
+
+
+@pytest.mark.parametrize("command", ["contract", "calibrate", "export"])
+def test_a_key_without_its_account_is_told_what_is_missing(command):
+    with mock(no_admin=True, profile="server") as url:
+        result = run(command, "--base-url", url, *KEY[:4])
+    assert result.returncode == 2 and "--account-id" in result.stderr
