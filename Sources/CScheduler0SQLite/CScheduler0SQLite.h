@@ -11,5 +11,6 @@ typedef struct {
 
 static inline sqlite3_owned_file *sqlite3_as_owned_file(sqlite3_file *file) { return (sqlite3_owned_file *)file; }
 
-/* Swift does not see the macro. */
+/* Swift does not see these macros. */
 static const int sqlite3_short_read = SQLITE_IOERR_SHORT_READ;
+static const int sqlite3_refused_commit = SQLITE_CONSTRAINT_COMMITHOOK;

@@ -24,14 +24,18 @@ public final class Statistics: Sendable {
     package var worldsStoppedByQuota: Int { quotaStops.load(ordering: .relaxed) }
 
     /// The differences from the real server in all worlds, in the order in which they first occurred.
-    public var differences: [Differences.Entry] { reported.withLock(\.differences).filter { $0.count > 0 } }
+    public var differences: [Differences.Entry] { differencesByAdvice.mergedByName }
+
+    var differencesByAdvice: [Differences.Entry] { reported.withLock(\.differences).filter { $0.count > 0 } }
 
     /// Adds the counts, and returns the differences that have occurred for the first time.
     func add(_ news: [Differences.Entry]) -> [Difference] {
         reported.withLock { reported in
             var new: [Difference] = []
             for entry in news {
-                if let index = reported.differences.firstIndex(where: { $0.difference.name == entry.difference.name }) {
+                if let index = reported.differences.firstIndex(where: {
+                    $0.difference.isCounted(with: entry.difference)
+                }) {
                     reported.differences[index].count += entry.count
                 } else {
                     reported.differences.append(entry)

@@ -42,7 +42,8 @@ package struct InputText {
         do {
             fields = try JSONSkimmer.members(of: UnsafeRawBufferPointer(rebasing: bytes[range]))
         } catch let error as JSONError {
-            // The skimmer notices a missing quote or bracket late. The parser finds it, but needs more memory.
+            // After a missing quote or bracket, the skimmer fails far beyond the mistake. The full parser names the right
+            // position, so its error is preferred, unless the text is too large to parse in memory.
             if range.count < 16 << 20 { _ = try value(in: range) }
             throw error.shifted(by: start)
         }

@@ -21,6 +21,7 @@ extension TestWorld {
         public static let quota = Self(rawValue: "quota")
         public static let impossible = Self(rawValue: "impossible")
         public static let noLease = Self(rawValue: "no_lease")
+        public static let awaitsReport = Self(rawValue: "awaits_report")
 
         public let rawValue: String
 

@@ -52,6 +52,26 @@ import WireJSON
         #expect(!test.differences.contains("reports-crash-server"))
     }
 
+    @Test(
+        arguments: [
+            ("PT1M", ["DELETE /jobs/1"], false), ("PT61S", ["DELETE /jobs/1"], true), ("PT61S", ["PUT /jobs/1"], true),
+            ("PT1S", ["DELETE /projects/123"], true), ("PT1S", ["DELETE /projects/123", "DELETE /jobs/1"], true),
+            ("PT1S", ["DELETE /executors/457"], true), ("PT1S", ["PUT /accounts/123/feature", "DELETE /jobs/1"], true),
+            ("PT1S", ["PUT /jobs/1", "PUT /accounts/123/feature", "PUT /jobs/1"], true),
+            ("PT1S", ["DELETE /jobs/1", "PUT /accounts/123/feature"], false),
+        ], Profile.allCases)
+    func onlyATimelyChangeOfTheJobWithdrawsIt(row: (after: String, requests: [String], stays: Bool), profile: Profile)
+        throws
+    {
+        let test = try reported(["spec": nil], state: 1, Self.next, under: profile)
+        try test.advance(by: row.after)
+        let body: JSON = ["modifiedBy": "t", "deletedBy": "t", "projectId": 123, "status": "inactive", "featureId": 3]
+        for request in row.requests.map({ $0.split(separator: " ") }) {
+            test.call(String(request[0]), String(request[1]), body)
+        }
+        #expect(test.differences.contains("reports-crash-server") == row.stays)
+    }
+
     @Test(arguments: ["/jobs/1", "/accounts/123/feature"], Profile.allCases)
     func theWarningReturnsWhenAPausedJobIsActiveAgain(path: String, profile: Profile) throws {
         let test = try reported(["retryMax": 2], state: 2, ["executionVersion": 1], under: profile)

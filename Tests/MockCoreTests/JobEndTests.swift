@@ -110,7 +110,7 @@ import WireJSON
         #expect(test.update(job, ["status": "inactive"]).status == 200)
         try test.advance(by: warns ? "PT9H" : "P1DT9H")
         #expect(test.update(job, ["status": "active"]).status == 200)
-        #expect(test.differences.contains("runs-after-end-date") == warns)
+        #expect(test.differences == [warns ? "runs-after-end-date" : "idle-jobs-stay-idle"])
     }
 
     @Test func aWarningNamesAJobToWhichItStillApplies() throws {
@@ -121,7 +121,32 @@ import WireJSON
         #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue?.contains("job 2") == true)
         #expect(test.world.takeDifferences().map(\.count) == [-2, 2])
         test.call("DELETE", "/projects/123", ["deletedBy": "t"])
-        #expect(test.differences == [])
+        #expect(test.differences == ["runs-after-end-date"])
+    }
+
+    @Test func aLateRunThatHasHappenedOutlastsAnotherJobsWarning() throws {
+        let test = try TestWorld()
+        for end in ["2026-02-03T20:00:00Z", "2026-01-03T20:00:00Z"] as [JSON] { test.soundJob(["endDate": end]) }
+        try test.advance(by: "P5D")
+        for job in 1...2 { test.call("DELETE", "/jobs/\(job)", ["deletedBy": "t"]) }
+        #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue?.contains("job 2") == true)
+    }
+
+    @Test(arguments: [("0 9 * * *", "UTC"), ("0 0 9 * * *", "Asia/Tokyo")] as [(JSON, JSON)], [false, true])
+    func aJobOfABatchHidesNoWarningOfAnother(other: (spec: JSON, zone: JSON), isLast: Bool) throws {
+        func job(_ spec: JSON, _ zone: JSON, _ start: JSON, _ end: JSON) -> JSON {
+            [
+                "projectId": 123, "executorId": 456, "createdBy": "t", "spec": spec, "timezone": zone,
+                "startDate": start, "endDate": end,
+            ]
+        }
+        let batch = [
+            job(other.spec, other.zone, "2026-01-02T09:00:00Z", nil),
+            job("0 0 9 * * *", "UTC", "2026-01-01T08:00:00Z", "2026-01-03T20:00:00Z"),
+        ]
+        let test = try TestWorld()
+        #expect(test.call("POST", "/jobs", .array(isLast ? batch.reversed() : batch)).status == 202)
+        #expect(Set(test.differences).isSuperset(of: ["runs-after-end-date", "first-run-at-start-date"]))
     }
 
     @Test func aStartAtThePresentInstantWarnsUnderServerToo() throws {

@@ -8,7 +8,9 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
+from functools import partial
 from http.client import HTTPConnection
+from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -232,6 +234,22 @@ def test_the_worker_of_the_manual(pytester, option):
     worker, test = samples("python", "docs/local-executors.md")
     pytester.makepyfile(worker=worker, test_worker=test)
     assert pytester.runpytest_subprocess(f"--scheduler0-mock-{option}").ret == 0
+
+
+@pytest.mark.parametrize("profile", ["documented", "server"])
+def test_the_worker_of_the_manual_ends_its_jobs(scheduler0_mock, profile):
+    world, sample, commands = scheduler0_mock, {}, []
+    exec(samples("python", "docs/local-executors.md")[0], sample)
+    jobs = [{"startDate": "+30m"}, {**HOURLY, "endDate": "+2h", "data": "ends"}, {**HOURLY, "data": "stays"}]
+    world.load({
+        "extends": "quickstart", "settings": {"profile": profile}, "executors": [{"id": 457, "command": "true"}],
+        "jobs": [{**job, "executorId": 457} for job in jobs],
+    })
+    work = partial(sample["work"], world.client(), 457, lambda data: commands.append(data) or True, lambda: world.now)
+    with running(SimpleNamespace(run=work)):
+        assert counts(world.advance(hours=4, wait_for_workers=True)) == (7, 7, 0)
+    assert commands == ["", "ends", "stays", "ends", "stays", "stays", "stays"]
+    assert len(world.jobs()) == 2
 
 
 @pytest.mark.parametrize(("method", "path"), [("POST", "device/code"), ("POST", "token"), ("GET", "authorize?state=a")])

@@ -59,6 +59,8 @@ WARNINGS = {
     "retries-recurring-1": ["retries-of-retries"],
     "retries-recurring-2": ["first-run-at-start-date"],
     "retries-recurring-3": ["retries-of-retries"],
+    "retries-two-failed-runs": ["attempts-are-paid", "retries-of-retries"],
+    "seconds-range": ["first-run-at-start-date"],
     "slow-call-and-changes": ["deleted-jobs-readable", "finished-jobs-are-rewritten"],
     "slow-timeout": ["retries-of-retries"],
     "stop-during-retries": ["attempts-keep-their-request", "deleted-jobs-readable", "retries-of-retries"],

@@ -4,6 +4,7 @@ import contextlib
 import functools
 import gzip
 import json
+import re
 import resource
 import sqlite3
 import subprocess
@@ -233,3 +234,12 @@ def test_a_released_json_report_keeps_every_field(cli, tmp_path, file):
 def test_the_version_was_raised_after_the_release(cli, release):
     released, current = (release / "version.txt").read_text(), cli("--version").stdout
     assert list(map(int, current.split("."))) > list(map(int, released.split(".")))
+
+
+@each_file("recordings/test_unused_fields_and_prompts-*.json")
+@pytest.mark.parametrize("position", [0, -1], ids=["ordinary", "urgent"])
+def test_a_correction_excuses_no_other_change(cli, tmp_path, file, position):
+    text = file.read_text()
+    year = list(re.finditer(r'send_at\\?": ?\\?"(2026)', text))[position]
+    (tmp_path / "changed.json").write_text(text[: year.start(1)] + "1999" + text[year.end(1) :])
+    assert cli("replay", tmp_path / "changed.json").returncode == 1

@@ -68,7 +68,7 @@ def test_users_text_stays_text_and_the_report_stays_short(scheduler0_mock):
     for number in range(100):
         send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, f"field{number}": 1}])
     text = report(scheduler0_mock)
-    assert "requests, the last 8:" in text
+    assert "202 POST /jobs, 100 times" in text
     assert "  and 93 more" in text
     assert len(text.splitlines()) < 40
 
@@ -141,3 +141,22 @@ def test_a_test_invocation_that_calls_its_receiver_keeps_its_warning(scheduler0_
     assert send(scheduler0_mock, "POST", "/api/v1/executors/456/test-invoke", body)[0] == 200
     [request] = scheduler0_mock.call("GET", "requests")["requests"]
     assert (request["at"], request["differences"][0]["name"]) == ("2026-01-01T00:00:00Z", "dates-need-offset")
+
+
+def test_repeats_share_a_line_and_refused_requests_stay(scheduler0_mock):
+    for spec in ("often", "seldom"):
+        send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": spec}])
+    for number in range(30):
+        send(scheduler0_mock, "GET", f"/api/v1/jobs/{number + 1}")
+        send(scheduler0_mock, "GET", "/api/v1/projects/123")
+    earlier, latest = report(scheduler0_mock).split("requests, the last 8:")
+    assert earlier.count("400 POST /jobs") == 2 and "404 GET /jobs/23, and 22 like it" in earlier
+    assert latest.splitlines()[-1] == "  200 GET /projects/123, 30 times"
+
+
+@pytest.mark.scheduler0_mock(seed={"extends": "quickstart", "accounts": [{"id": 123, "tokens": 0}]})
+@pytest.mark.parametrize("path", ["prompt", "ai/prompt", "ai/schedule"])
+def test_an_account_without_tokens_is_told_so(scheduler0_mock, path):
+    status, body = send(scheduler0_mock, "POST", f"/api/v1/{path}", {**JOB, "prompt": "Remind me every day at 9am"})
+    assert (status, "token" in body) == (402, False)
+    assert "account 123 has 0 tokens" in report(scheduler0_mock)

@@ -40,6 +40,7 @@ extension Finding {
     var groupNames: [String] {
         if let deviation { return ["habit \(deviation.row) \(deviation.sentence)"] }
         if let group { return [group] }
+        if kind == .difference, let advice = summary?.advice { return ["\(cause.id): \(advice)"] }
         guard let expectation, fault == nil, violations.isEmpty else { return [cause.id] }
         switch expectation.subject {
         case .message: return ["wording"]

@@ -75,7 +75,8 @@ package struct Coverage: Sendable, Hashable {
         let prefix = document.serverPrefixes.first ?? ""
         let fields = source.map(ResponseFields.init)
         rows = document.operations.map { operation in
-            // A status that is documented later must not lower the coverage that users already reach.
+            // `x-only-validated` marks the statuses that a later release has added to the document. They are left out, so
+            // that an upgrade does not make a user's `--min-coverage` fail.
             let responses = operation.responses.filter { $0.extensions["x-only-validated"] != true }
             var row = Row(
                 operationID: operation.id, method: operation.method, path: prefix + operation.pathTemplate,

@@ -129,6 +129,9 @@ package struct Finding: Sendable, Hashable {
     mutating func removeOccurrence(in place: String?) {
         count -= 1
         if let index = occurrences.lastIndex(where: { $0.source == place }) { occurrences.remove(at: index) }
-        if let first = occurrences.first { source = first.source }
+        // The example may have been the occurrence that is gone.
+        guard let first = occurrences.first else { return }
+        source = first.source
+        if kind == .difference { summary?.message = first.message }
     }
 }

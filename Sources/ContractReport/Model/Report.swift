@@ -32,7 +32,7 @@ package struct Report: Sendable {
         omittedByKind.values.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
     }
     private(set) var omittedByKind: [Finding.Kind: [Finding.Severity: Int]] = [:]
-    /// The operations with a contract violation, including contract violations that were not kept.
+    /// The IDs of the operations that have violated the contract, even if ``findingLimit`` has dropped the finding.
     private(set) var failedOperations: Set<String> = []
     /// Overrides the severity of a kind of finding, as `--fail-on-ignored` does. Set it before adding findings.
     package var severities: [Finding.Kind: Finding.Severity] = [:]
@@ -140,7 +140,7 @@ package struct Report: Sendable {
     /// Takes back one occurrence of a difference or a hazard, because the client has shown that it is not affected.
     package mutating func withdraw(_ added: Finding) {
         let finding = judged(added)
-        let key = FindingKey(cause: finding.cause.id, kind: finding.kind, severity: finding.severity)
+        let key = FindingKey(cause: finding.groupNames[0], kind: finding.kind, severity: finding.severity)
         guard let place = placeByCause[key] else { return }
         faultCounts[finding.severity, default: 0] -= finding.faultCount
         findings[place].removeOccurrence(in: finding.source)

@@ -9,9 +9,19 @@ package struct FailedRun: Sendable {
     /// Whether the runs never began.
     package let isSkipped: Bool
     /// The time of the first attempt.
-    package let at: Instant
+    package fileprivate(set) var at: Instant
     package fileprivate(set) var lastAt: Instant
     package fileprivate(set) var count: Int64 = 1
+}
+
+/// A failed run whose worker has reported its result since.
+package struct ReplacedFailure: Sendable {
+    let job: JSON
+    let reason: String
+    let at: Instant
+    /// The times of the job's nearest failures that still stand.
+    let previous: Instant?
+    let next: Instant?
 }
 
 /// Collects failed runs. An advance may have millions, so equal ones are only counted.
@@ -22,7 +32,10 @@ package struct FailedRuns: Sendable {
     }
 
     /// The runs, in the order of their first occurrence.
-    package private(set) var all: [FailedRun] = []
+    package var all: [FailedRun] { rows.filter { $0.count > 0 } }
+    /// This includes the rows whose failures have all been replaced.
+    package var rowCount: Int { rows.count }
+    private var rows: [FailedRun] = []
     private var places: [Key: Int] = [:]
 
     package init(_ runs: [FailedRun] = []) { for run in runs { add(run) } }
@@ -33,12 +46,22 @@ package struct FailedRuns: Sendable {
 
     package mutating func add(_ run: FailedRun) {
         let key = Key(job: run.job, reason: run.reason)
-        if let place = places[key] {
-            all[place].count += run.count
-            all[place].lastAt = run.lastAt
+        if let place = places[key], rows[place].count > 0 {
+            rows[place].count += run.count
+            rows[place].lastAt = run.lastAt
         } else {
-            places[key] = all.count
-            all.append(run)
+            places[key] = rows.count
+            rows.append(run)
         }
+    }
+
+    package mutating func remove(_ failure: ReplacedFailure) {
+        // A failure from before a restart was never counted.
+        guard let place = places[Key(job: failure.job, reason: failure.reason)], failure.at >= rows[place].at else {
+            return
+        }
+        rows[place].count -= 1
+        if rows[place].at == failure.at, let next = failure.next { rows[place].at = next }
+        if rows[place].lastAt == failure.at, let previous = failure.previous { rows[place].lastAt = previous }
     }
 }

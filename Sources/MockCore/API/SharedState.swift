@@ -10,6 +10,7 @@ final class SharedState {
     var hints: [String] = []
     var seededJobWarnings: [String] = []
     var failedRuns = FailedRuns()
+    var replacedFailures: [ReplacedFailure] = []
     /// The IDs of jobs that were removed although their last run did not start.
     var droppedJobs: [String] = []
     var forwarding: Forwarding?

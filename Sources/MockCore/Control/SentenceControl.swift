@@ -13,7 +13,9 @@ package enum SentenceControl {
         let now = request.engine.clock.latest
         let api = request.scheduler0
         if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, zone, now, api) }
-        switch schedule(ScheduleRequest(prompt: text, zone: zone, now: now)) {
+        var sentence = ScheduleRequest(prompt: text, zone: zone, now: now)
+        sentence.relatesBounds = !api.options.usesOldRule(.promptBoundsAsWritten)
+        switch schedule(sentence) {
         case .refused(let errorResponse):
             throw ControlError(
                 status: 422, error: errorResponse.explanation,

@@ -14,6 +14,9 @@ public struct Difference: Hashable, Sendable {
     /// The name of the only difference that is not a quirk: a route of level 1.2 was called at level 1.0.
     static let apiLevel = "api-level"
     package static let names = Quirk.allCases.map(\.name) + [apiLevel]
+
+    /// Differences of one name are counted together only if their advice is the same, so that no advice is hidden.
+    package func isCounted(with other: Difference) -> Bool { name == other.name && instead == other.instead }
 }
 
 /// Collects and counts a world's differences. A rule notes a possible one, and this class decides whether to report it.
@@ -38,7 +41,7 @@ public final class Differences {
         }
     }
 
-    /// The first difference with a name, and the number of times that the name was reported.
+    /// The first difference with a name and an advice, and the number of times that they were reported.
     public struct Entry: Sendable {
         public fileprivate(set) var difference: Difference
         public var count: Int
@@ -49,11 +52,15 @@ public final class Differences {
     public var entries: [Entry] { counted.filter { $0.count > 0 } }
     /// All entries, including those whose count was withdrawn to zero.
     private var counted: [Entry] = [] { didSet { hasNews = true } }
+    private var indexOutsideRequests: [String: Int] = [:]
     private var hasNews = false
     /// `counted` at the last call of `takeNews`.
     private var known: [Entry] = []
     /// The possible differences of the current request, or nil between requests.
     private var pending: [(difference: Difference, condition: Condition)]?
+
+    /// The start of the JSON pointers that `hasNoted` considers.
+    private var scope = ""
 
     /// The quirks that were switched on or off by name. A quirk that is switched off is taken to be absent from the
     /// user's server, so it is not reported as a difference.
@@ -67,16 +74,19 @@ public final class Differences {
     // MARK: Recording
 
     /// Notes a difference.
-    /// Outside a request only the first of each name is built, because a million runs may repeat it.
+    /// Outside a request only the first of each name is built, because a million runs may repeat it. It has the
+    /// quirk's usual advice there.
     func note(_ name: String, _ condition: Condition, _ difference: () -> Difference) {
         guard switches[name] != false else { return }
         if pending != nil {
             pending?.append((difference(), condition))
-        } else if let index = counted.firstIndex(where: { $0.difference.name == name }) {
+        } else if let index = indexOutsideRequests[name] {
             if counted[index].count == 0 { counted[index] = Entry(difference: difference(), count: 0, request: nil) }
             counted[index].count += 1
         } else {
-            counted.append(Entry(difference: difference(), count: 1, request: nil))
+            let first = difference()
+            add([Entry(difference: first, count: 1, request: nil)])
+            indexOutsideRequests[name] = counted.firstIndex { $0.difference.isCounted(with: first) }
         }
     }
 
@@ -86,9 +96,13 @@ public final class Differences {
         counted[index].count = max(0, counted[index].count - count)
     }
 
-    /// Gives a difference another example, because its first no longer applies.
-    func reword(_ quirk: Quirk, _ sentence: String) {
-        guard let index = counted.firstIndex(where: { $0.difference.name == quirk.name }) else { return }
+    /// Gives the difference whose example no longer applies another one, or withdraws it if there is none.
+    func replace(example: String, with other: () -> String?) {
+        guard let index = counted.firstIndex(where: { $0.difference.sentence == example }) else { return }
+        guard let sentence = other() else {
+            counted[index].count = 0
+            return
+        }
         let old = counted[index].difference
         counted[index].difference = Difference(
             name: old.name, pointer: old.pointer, sentence: sentence, instead: old.instead)
@@ -116,7 +130,16 @@ public final class Differences {
     }
 
     /// Whether the current request may differ because of this quirk.
-    func hasNoted(_ quirk: Quirk) -> Bool { pending?.contains { $0.difference.name == quirk.name } ?? false }
+    func hasNoted(_ quirk: Quirk) -> Bool {
+        pending?.contains { $0.difference.name == quirk.name && $0.difference.pointer.hasPrefix(scope) } ?? false
+    }
+
+    /// Runs `body` for one job of a batch, whose JSON pointers begin with `prefix`. `hasNoted` ignores the others.
+    func concerning<Value>(_ prefix: String, _ body: () throws -> Value) rethrows -> Value {
+        scope = prefix
+        defer { scope = "" }
+        return try body()
+    }
 
     func beginRequest() { pending = [] }
 
@@ -128,16 +151,17 @@ public final class Differences {
         pending = nil
         var reported: [Difference] = []
         for (difference, condition) in noted where condition.holds(status) {
-            if reported.contains(where: { $0.name == difference.name }) { continue }
+            if reported.contains(where: { $0.isCounted(with: difference) }) { continue }
             reported.append(difference)
         }
         if isCounted { add(reported.map { Entry(difference: $0, count: 1, request: nil) }) }
-        return reported
+        var names: Set<String> = []
+        return reported.filter { names.insert($0.name).inserted }
     }
 
     func add(_ others: [Entry]) {
         for other in others {
-            if let index = counted.firstIndex(where: { $0.difference.name == other.difference.name }) {
+            if let index = counted.firstIndex(where: { $0.difference.isCounted(with: other.difference) }) {
                 if counted[index].count == 0 { counted[index] = other } else { counted[index].count += other.count }
             } else {
                 counted.append(other)
@@ -153,7 +177,7 @@ public final class Differences {
         }
     }
 
-    func forgetAll() { (counted, known, triggeredQuirks) = ([], [], []) }
+    func forgetAll() { (counted, known, triggeredQuirks, indexOutsideRequests) = ([], [], [], [:]) }
 
     // MARK: Reading
 
@@ -177,17 +201,30 @@ public final class Differences {
 
     /// Documented: product decisions, `GET /__admin/differences`.
     var json: JSON {
-        [
-            "differences": .array(
-                entries.map { entry in
-                    [
-                        "name": .string(entry.difference.name), "count": .int(Int64(entry.count)),
-                        "sentence": .string(entry.difference.sentence),
-                        "instead": .string(entry.difference.instead),
-                        "first": entry.request.map(JSON.int) ?? .null,
-                    ]
-                })
-        ]
+        func example(_ entry: Entry) -> JSONObject {
+            ["sentence": .string(entry.difference.sentence), "instead": .string(entry.difference.instead)]
+        }
+        let rows = entries.mergedByName.map { entry -> JSON in
+            var row: JSONObject = ["name": .string(entry.difference.name), "count": .int(Int64(entry.count))]
+            for (field, text) in example(entry) { row.append(field, text) }
+            row.append("first", entry.request.map(JSON.int) ?? .null)
+            let others = entries.filter { $0.difference.name == entry.difference.name }.dropFirst()
+            if !others.isEmpty { row.append("otherAdvice", .array(others.map { .object(example($0)) })) }
+            return .object(row)
+        }
+        return ["differences": .array(rows)]
+    }
+}
+
+extension [Differences.Entry] {
+    /// The first entry of each name, with the count of all.
+    package var mergedByName: Self {
+        reduce(into: []) { merged, entry in
+            guard let index = merged.firstIndex(where: { $0.difference.name == entry.difference.name }) else {
+                return merged.append(entry)
+            }
+            merged[index].count += entry.count
+        }
     }
 }
 

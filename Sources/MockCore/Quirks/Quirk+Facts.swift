@@ -123,7 +123,7 @@ extension Quirk {
         case .datesNeedOffset:
             QuirkFacts(
                 [72], "Dates without a UTC offset or a time are not mentioned.",
-                server: "A job's date without a UTC offset or a time is rejected with 422.",
+                server: "A date of a job or test invocation without a UTC offset or a time is rejected with 422.",
                 instead: "Send full RFC 3339 dates: `2026-01-01T09:00:00+01:00`.",
                 evidence: .run)
         case .retryMaxThree:
@@ -483,7 +483,7 @@ extension Quirk {
             QuirkFacts(
                 [], "An empty date is unset, and read-only fields are ignored.",
                 server: "An empty date, a lower-case `t` or `z` in a date, or an unused field of the wrong type is "
-                    + "rejected with 422 in a job or credential, and with 400 in a project. A local executor's "
+                    + "rejected with 422, or with 400 in a project or a new account. A local executor's "
                     + "registration accepts any tags.",
                 instead: "Omit unset dates and read-only fields, and write dates as `2026-01-01T09:00:00+01:00`.",
                 evidence: .run)
@@ -648,8 +648,8 @@ extension Quirk {
                 [128], "A job can be changed or deleted during its last run.",
                 server: "After its last run, a job is stored as it was before that run, but inactive. A change during "
                     + "the run is lost, and a deleted job returns.",
-                instead: "Wait until the job is inactive, and only then delete it or create the next one. A handler "
-                    + "that creates a job during its call can crash a restarted server.")
+                instead: "Wait until the job is inactive, and only then delete it or create the next one. If the "
+                    + "server has been restarted, first cure it with inactive jobs, as differences.md describes.")
         case .quotaCheckedAfterAttempt:
             QuirkFacts(
                 [129], "Jobs stop when the execution quota reaches 0.",
@@ -677,10 +677,9 @@ extension Quirk {
         case .reportsCrashServer:
             QuirkFacts(
                 [135], "A local executor may report a run with any of the documented fields.",
-                server: "The server crashes at every later start if an active job's success or failure has an "
-                    + "executionVersion, and is either a failure with retries left and no nextExecutionTime, or any "
-                    + "other outcome of a one-time job with a nextExecutionTime. The official worker reports one-time "
-                    + "jobs like that.",
+                server: "Two reports of an active job crash the server at every later start, if they have an "
+                    + "executionVersion. One is a failure with retries left and no nextExecutionTime. The other is a "
+                    + "one-time job's final result with a nextExecutionTime, as the official worker sends it.",
                 instead: "Leave executionVersion out of the report. If you cannot, delete the job as soon as it is "
                     + "reported. Pausing it helps only while it stays paused.")
         case .runningJobsAreRequeued:

@@ -39,6 +39,17 @@ package enum QuirkEvidence: Hashable, Sendable {
         }
     }
 
+    /// The summary for a table that has said that a quirk was seen on the 2026 server.
+    package var beyondUsual: String {
+        switch self {
+        case .observed: ""
+        case .unlike2024(let detail): "The 2024 server differs: \(detail)."
+        case .run: "Also run (2024)."
+        case .partlyRun(let detail): "Also run in part (2024: \(detail))."
+        default: summary
+        }
+    }
+
     var oldestVersion: String {
         switch self {
         case .run, .runIn2024, .partlyRun, .cronLibrary: "2024"

@@ -13,6 +13,8 @@ struct QuirkState {
     var unreadUpdates: [Int64: Int] = [:]
     /// The one-time jobs that a report has made inactive, which it does not on the real server.
     var reportedJobs: Set<Int64> = []
+    /// For each job, its first report that crashes the real server while the job is active.
+    var fatalReports: [Int64: StandingWarnings.Warning] = [:]
     /// The warnings that can be withdrawn, by the ID of their job.
     var warnedJobs: [Quirk: [Int64: StandingWarnings.Warning]] = [:]
 }

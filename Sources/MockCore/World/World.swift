@@ -92,6 +92,14 @@ public final class World {
     /// Moves the write-ahead log into the database file and closes it.
     package func closeDatabase() throws { try engine.store.close() }
 
+    /// Stores the time of a ticking clock, so that it goes on from there after a restart.
+    package func saveTickingClock(wall: Instant) throws {
+        guard case .ticking = engine.clock.mode, !engine.store.isInMemory else { return }
+        // A run that has fallen due during the stop must not count as missed.
+        engine.clock.observe(engine.nextWakeUp.map { min(wall, $0 - .milliseconds(1)) } ?? wall)
+        try engine.store.access(engine.saveClock)
+    }
+
     /// The time on the world's clock, given the wall-clock time.
     public func now(wall: Instant) -> Instant {
         engine.clock.observe(wall)
@@ -114,6 +122,8 @@ public final class World {
 
     /// The runs that have failed without a webhook since the last call.
     package func takeFailedRuns() -> [FailedRun] { exchange(&shared.failedRuns, with: FailedRuns()).all }
+
+    package func takeReplacedFailures() -> [ReplacedFailure] { exchange(&shared.replacedFailures, with: []) }
 
     /// The IDs of the jobs that were removed without their last run since the last call.
     package func takeDroppedJobs() -> [String] { exchange(&shared.droppedJobs, with: []) }

@@ -95,7 +95,8 @@ package final class Database {
 
     /// Builds an error with SQLite's message for the last call.
     package func failure(_ code: CInt, _ sql: String?) -> DatabaseError {
-        DatabaseError(code: code, message: String(cString: sqlite3_errmsg(connection)), sql: sql)
+        if code == sqlite3_refused_commit, let lostFileError { return lostFileError }
+        return DatabaseError(code: code, message: String(cString: sqlite3_errmsg(connection)), sql: sql)
     }
 }
 
@@ -121,6 +122,6 @@ package struct DatabaseError: Error, CustomStringConvertible {
     }
 
     package var description: String {
-        "SQLite error \(code): \(message)" + (sql.map { " - while executing `\($0)`" } ?? "")
+        isLostFile ? message : "SQLite error \(code): \(message)" + (sql.map { " - while executing `\($0)`" } ?? "")
     }
 }

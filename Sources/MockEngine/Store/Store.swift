@@ -34,6 +34,7 @@ package final class Store {
         // The cache is large because a busy world changes thousands of pages at one instant.
         try db.script("PRAGMA cache_size = -32000")
         try blank.schema.migrate(db)
+        db.refuseCommitsToLostFile()
         try countPages()
         // Opening may wait long for a lock. Later waits would block a thread that serves other worlds, so statements
         // fail quickly and the request is retried.
@@ -42,6 +43,8 @@ package final class Store {
 
     /// Why a database could not be opened, without the SQL.
     package static func reason(_ error: any Error) -> String { (error as? DatabaseError)?.message ?? "\(error)" }
+
+    private var lostFileError: DatabaseError? { isInMemory ? nil : connection?.lostFileError }
 
     package var schema: Schema { blank.schema }
 
@@ -74,17 +77,20 @@ package final class Store {
 
     // MARK: Closing, clearing and copying
 
-    /// Checkpoints and closes a file. Throws if another process or a full disk keeps data in the log.
+    /// Checkpoints and closes a file. Throws if another process or a full disk keeps data in the log, or if the
+    /// file is gone.
     package func close() throws {
         guard !isInMemory, let db = connection else { return }
         connection = nil
         db.wait(milliseconds: 500)
         let code = sqlite3_wal_checkpoint_v2(db.connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
         guard code == SQLITE_OK else { throw db.failure(code, nil) }
+        if let error = db.lostFileError { throw error }
     }
 
     /// Empties all tables.
     package func clear() throws {
+        if let lostFileError { throw lostFileError }
         if let connection { try blank.clear(connection) } else { pages = blank.pages }
         otherChanges -= totalChanges
         pageCount = 0
@@ -99,6 +105,7 @@ package final class Store {
 
     /// Replaces the contents with a copy of another store's. If the copy fails, nothing changes.
     package func take(from other: Store) throws {
+        if let lostFileError { throw lostFileError }
         if connection == nil, other.connection == nil {
             (pages, otherChanges) = (other.pages, other.otherChanges)
         } else {
@@ -144,7 +151,7 @@ package final class Store {
 
     /// Opens a snapshot for a slow reader. Later writes do not affect it.
     package func view() throws -> Database {
-        guard let path else { return try Database(copied().pages) }
+        guard let path, lostFileError == nil else { return try Database(copied().pages) }
         let view = try Database(path: path, .readOnly)
         try view.script("BEGIN; SELECT COUNT(*) FROM world")
         return view

@@ -30,10 +30,12 @@ final class FailureLog: WorldObserver {
     func didFail(_ run: FailedRun) {
         runs.withLock { runs in
             runs.add(run)
-            guard runs.all.count > Self.maximumRows else { return }
+            guard runs.rowCount > Self.maximumRows else { return }
             runs = FailedRuns(Array(Self.byTime(runs.all).suffix(Self.maximumRows / 2)))
         }
     }
+
+    func didReplace(_ failure: ReplacedFailure) { runs.withLock { $0.remove(failure) } }
 
     func didReset(in turn: ObservedTurn) { runs.withLock { $0 = FailedRuns() } }
 }

@@ -3,7 +3,7 @@
 
 const REASONS = {
   inactive: "Inactive", ended: "Ended", completed: "Completed", quota: "Out of quota", impossible: "Never: no such date",
-  no_lease: "No executor is pulling", "idle-jobs-stay-idle": "Quirk idle-jobs-stay-idle",
+  no_lease: "No executor is pulling", awaits_report: "Awaits its report", "idle-jobs-stay-idle": "Quirk idle-jobs-stay-idle",
 };
 const MOST_ROWS = 2000;                                  // more than anybody reads; the filter finds the others' names
 const rows = new Map();

@@ -7,7 +7,8 @@ struct Correction {
         case body(String)
         /// Any recorded string that contains this text.
         case text(String)
-        /// The status differs. The world may then differ from the recorded one, so the next difference ends the replay.
+        /// A request that was refused has another status. The world may then differ from the recorded one, so the next
+        /// difference ends the replay.
         case status
         /// Anything may differ from this step on. The next difference ends the replay.
         case laterSteps
@@ -29,8 +30,8 @@ struct Correction {
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
     static let all = [
         Correction(revision: 1, "POST /__admin/jobs/*/run", .status, "paused and completed jobs can be run"),
-        Correction(revision: 1, "GET /__admin/jobs", .body("/jobs/*/reason"), quotaReason),
-        Correction(revision: 1, "GET /__admin/jobs/*/schedule", .body("/reason"), quotaReason),
+        Correction(revision: 1, "GET /__admin/jobs", .body("/jobs/*/reason"), quotaReason, now: "quota"),
+        Correction(revision: 1, "GET /__admin/jobs/*/schedule", .body("/reason"), quotaReason, now: "quota"),
         Correction(revision: 1, "POST /__admin/sentence", .body("/jobs/*/spec"), "the jobs have six fields"),
         Correction(revision: 1, "POST /__admin/jobs/*/run", .body("/deliveries"), renumbered),
         Correction(revision: 1, "POST /__admin/deliveries/*/send", .laterSteps, renumbered),
@@ -40,18 +41,21 @@ struct Correction {
         Correction(revision: 1, "POST /__admin/sentence", .status, prompts),
         Correction(revision: 2, "GET /__admin/deliveries", .body("/deliveries/*/url"), keptSink),
         Correction(revision: 2, "GET /__admin/deliveries/*", .body("/url"), keptSink),
-        Correction(revision: 2, "GET /__admin/jobs", .body("/jobs/*/reason"), idleReason),
-        Correction(revision: 2, "PUT /__admin/jobs/*", .body("/reason"), idleReason),
-        Correction(revision: 2, "GET /__admin/jobs/*/schedule", .body("/reason"), idleReason),
+        Correction(revision: 2, "GET /__admin/jobs", .body("/jobs/*/reason"), idleReason, now: "idle-jobs-stay-idle"),
+        Correction(revision: 2, "PUT /__admin/jobs/*", .body("/reason"), idleReason, now: "idle-jobs-stay-idle"),
+        Correction(
+            revision: 2, "GET /__admin/jobs/*/schedule", .body("/reason"), idleReason, now: "idle-jobs-stay-idle"),
         Correction(revision: 2, "POST /__admin/deliveries/*/send", .text("=***"), "`secretary` names no secret"),
         Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/leaderId"), leadership),
         Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/leaderAddress"), leadership),
         Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/raftStats/state"), leadership),
         Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/raftStats/term"), leadership),
         Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/raftStats/last_log_term"), leadership),
-        Correction(revision: 3, "GET /api/v1/ai/prompt-requests", .body("/data/requests/*/estimated_cost_usd"), cost),
-        Correction(revision: 3, "GET /api/v1/prompt-requests", .body("/data/requests/*/estimated_cost_usd"), cost),
-        Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/estimatedCostUsd"), cost),
+        Correction(
+            revision: 3, "GET /api/v1/ai/prompt-requests", .body("/data/requests/*/estimated_cost_usd"), cost, was: 0),
+        Correction(
+            revision: 3, "GET /api/v1/prompt-requests", .body("/data/requests/*/estimated_cost_usd"), cost, was: 0),
+        Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/estimatedCostUsd"), cost, was: 0),
         Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/*/used"), usedUp),
         Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/*/remaining"), usedUp),
         Correction(revision: 3, "GET /api/v1/accounts/*/*", .body("/data/requestCount"), usedUp),
@@ -60,9 +64,9 @@ struct Correction {
         Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .text("unable to open"), backupCause),
         Correction(revision: 5, "GET /__admin/jobs", .body("/jobs/*/last"), lastCall),
         Correction(revision: 5, "PUT /__admin/jobs/*", .body("/last"), lastCall),
-        Correction(revision: 7, "POST /api/v1/ai/suggestions/time", .body("/data"), sendTimes),
-        Correction(revision: 7, "POST /api/v1/ai/send-time-suggestions", .body("/data"), sendTimes),
-        Correction(revision: 7, "POST /api/v1/send-time-suggestions", .body("/data"), sendTimes),
+        Correction(revision: 6, "POST /api/v1/ai/suggestions/time", .body("/data"), sendTimes),
+        Correction(revision: 6, "POST /api/v1/ai/send-time-suggestions", .body("/data"), sendTimes),
+        Correction(revision: 6, "POST /api/v1/send-time-suggestions", .body("/data"), sendTimes),
     ]
 
     /// The first `Recording.revision` with the corrected result.
@@ -71,8 +75,11 @@ struct Correction {
     let step: String
     let place: Place
     let reason: String
+    /// The wrong value and the right one, where every result that was corrected has the same.
+    private let values: (was: JSON?, now: JSON?)
 
-    init(revision: Int, _ step: String, _ place: Place, _ reason: String) {
+    init(revision: Int, _ step: String, _ place: Place, _ reason: String, was: JSON? = .none, now: JSON? = .none) {
+        values = (was, now)
         (self.revision, self.step, self.place, self.reason) = (revision, step, place, reason)
     }
 
@@ -86,6 +93,8 @@ struct Correction {
     func covers(_ difference: BodyDifference) -> Bool {
         if case .text(let text) = place { return difference.recorded?.stringValue?.contains(text) == true }
         guard case .body(let pointer) = place else { return false }
+        if let was = values.was, difference.recorded != was { return false }
+        if let now = values.now, difference.replayed != now { return false }
         return Self.matches(pointer.split(separator: "/"), difference.path)
     }
 

@@ -49,7 +49,8 @@ package struct ReplayVerdict: Sendable {
         }
         let difference = "the status is \(status), but \(old) was recorded"
         let isAcceptedNow = isOlder && isControl(index) && old == 400 && status < 400
-        let reason = isAcceptedNow ? "this input is accepted now" : self.reason(index) { $0.place == .status }
+        let reason =
+            isAcceptedNow ? "this input is accepted now" : self.reason(index) { $0.place == .status && old >= 400 }
         guard let reason else { return difference }
         note(index, difference, reason)
         divergence = divergence ?? index

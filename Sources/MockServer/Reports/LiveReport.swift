@@ -95,7 +95,7 @@ extension Statistics {
     /// Starts the report over all worlds, with the differences that have occurred so far.
     package func startReport(with report: Report) {
         guard !liveReport.isStarted else { return }
-        let earlier = differences
+        let earlier = differencesByAdvice
         liveReport.start(with: report)
         liveReport.add(earlier, source: nil)
     }

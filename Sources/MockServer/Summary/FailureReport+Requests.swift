@@ -3,16 +3,33 @@ import MockCore
 
 /// The lines about the test's requests, and about what the real server would have done with them.
 extension FailureReport {
+    /// Equal requests share the line of the last one. Refused ones are shown even if many others have followed.
     var lastRequests: [String] {
         if requests.isEmpty { return ["requests: none; a client reaches this world at \(facts.url)"] }
-        var lines = [requests.count > Self.longList ? "requests, the last \(Self.longList):" : "requests:"]
-        for request in requests.suffix(Self.longList) {
-            let status = request.row.status
-            let faults = request.row.notes.fault
-            lines.append("  \(status == 0 ? "---" : "\(status)") \(title(request))\(suffix(forFaults: faults))")
-            if faults == nil, status >= 400 { lines += explanation(of: request) }
+        var groups = Groups<MaskedRequest>()
+        for request in requests.reversed() { groups.add(request, to: line(of: request) + request.errorText) }
+        let latest = groups.all.prefix(Self.longList)
+        // Among the earlier ones, refusals that differ only in numbers, such as IDs, are of one kind.
+        var refused = Groups<MaskedRequest>()
+        for group in groups.all.dropFirst(Self.longList) where group.first.isRefused {
+            refused.add(group.first, to: group.name.filter { !$0.isNumber }, count: group.count)
         }
-        return lines
+        let earlier = refused.all.reversed().map {
+            lines(of: $0.first, $0.count > 1 ? ", and \($0.count - 1) like it" : "")
+        }
+        let heading = groups.all.count > latest.count ? "requests, the last \(latest.count):" : "requests:"
+        return section("earlier requests that were refused:", earlier) + [heading]
+            + latest.reversed().flatMap { lines(of: $0.first, $0.count > 1 ? ", \($0.count) times" : "") }
+    }
+
+    private func line(of request: MaskedRequest) -> String {
+        let status = request.row.status
+        return "  \(status == 0 ? "---" : "\(status)") \(title(request))\(suffix(forFaults: request.row.notes.fault))"
+    }
+
+    private func lines(of request: MaskedRequest, _ count: String) -> [String] {
+        let isExplained = request.row.notes.fault == nil && request.row.status >= 400
+        return [line(of: request) + count] + (isExplained ? explanation(of: request) : [])
     }
 
     /// The body of an error response, and advice on how to correct the request.
@@ -37,7 +54,9 @@ extension FailureReport {
                 return ["  \(title(request)), \(place): \(violation.sentence)"]
             }
         }
-        return section("differences from the real server, and contract violations:", differences + violations)
+        return section(
+            "differences from the real server, and contract violations:", differences + violations,
+            limit: max(Self.longList, differences.count))
     }
 
     /// The core does not record the quirks of unset dates, because it checks them for every response. They are found in
@@ -57,4 +76,12 @@ extension FailureReport {
     private func title(_ request: MaskedRequest) -> String {
         "\(request.method) \(HTTPRequest.apiPath(request.path))" + (request.query.isEmpty ? "" : "?\(request.query)")
     }
+}
+
+extension MaskedRequest {
+    /// The status is 0 if the connection was closed without a response.
+    fileprivate var isRefused: Bool { row.status >= 400 || row.status == 0 }
+
+    /// This only tells refusals apart. It is not masked.
+    fileprivate var errorText: String { isRefused ? String(decoding: row.responseBody.prefix(300), as: UTF8.self) : "" }
 }

@@ -6,8 +6,8 @@ import WireJSON
 extension FailureReport {
     /// Webhooks that failed in the same way share one line, which shows the last response.
     var webhooks: [String] {
-        var arrived = Groups()
-        var failed = Groups()
+        var arrived = Groups<CompletedDelivery>()
+        var failed = Groups<CompletedDelivery>()
         for delivery in deliveries {
             var place = delivery.maskedURL
             for url in [facts.url, facts.insideURL] { place.replace("\(url)/__sink/", with: "the sink ") }
@@ -48,20 +48,5 @@ extension FailureReport {
 
     var unsentWebhooks: [String] {
         section("runs without a webhook:", facts.unsentWebhookNotices.map { ["  \($0)"] })
-    }
-}
-
-/// Groups deliveries that have the same description, in the order of their first appearance.
-private struct Groups {
-    private(set) var all: [(name: String, count: Int, last: CompletedDelivery)] = []
-    private var places: [String: Int] = [:]
-
-    mutating func add(_ delivery: CompletedDelivery, to name: String) {
-        if let place = places[name] {
-            all[place] = (name, all[place].count + 1, delivery)
-        } else {
-            places[name] = all.count
-            all.append((name, 1, delivery))
-        }
     }
 }

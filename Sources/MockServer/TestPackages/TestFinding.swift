@@ -1,4 +1,5 @@
 import ContractReport
+import MockCore
 import WireJSON
 
 /// A finding in the report of a test's world.
@@ -39,7 +40,11 @@ struct TestFinding: Sendable {
     /// What a package prints if the finding does not fail the test.
     var notice: JSON {
         let text = sentence(after: name ?? operationID) + adviceSuffix
-        return ["cause": .string(cause), "text": .string(TestSummary.printable([text]))]
+        // A package prints each cause once, so a quirk's further advice needs one of its own.
+        let isUsual = name.flatMap(Quirk.init(name:)).map { $0.facts.instead == advice } ?? true
+        return [
+            "cause": .string(isUsual ? cause : cause + adviceSuffix), "text": .string(TestSummary.printable([text])),
+        ]
     }
 
     private func sentence(after label: String?) -> String { (label.map { "\($0): " } ?? "") + sentence }

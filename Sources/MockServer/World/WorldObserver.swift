@@ -11,6 +11,7 @@ protocol WorldObserver: Sendable {
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn)
     func didMeet(_ differences: [Differences.Entry])
     func didFail(_ run: FailedRun)
+    func didReplace(_ failure: ReplacedFailure)
     /// These jobs were removed, although their last run did not start.
     func didDrop(jobs: [String])
     /// The world has advice for its user, such as a probable mistake in a seed.
@@ -32,6 +33,7 @@ extension WorldObserver {
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {}
     func didMeet(_ differences: [Differences.Entry]) {}
     func didFail(_ run: FailedRun) {}
+    func didReplace(_ failure: ReplacedFailure) {}
     func didDrop(jobs: [String]) {}
     func didAdvise(_ hint: String) {}
     func didFailInternally(_ error: String) {}
@@ -85,6 +87,7 @@ extension [any WorldObserver] {
         let differences = world.takeDifferences()
         if !differences.isEmpty { for each in self { each.didMeet(differences) } }
         for run in world.takeFailedRuns() { for each in self { each.didFail(run) } }
+        for failure in world.takeReplacedFailures() { for each in self { each.didReplace(failure) } }
         let dropped = world.takeDroppedJobs()
         if !dropped.isEmpty { for each in self { each.didDrop(jobs: dropped) } }
         for hint in world.takeHints() { for each in self { each.didAdvise(hint) } }

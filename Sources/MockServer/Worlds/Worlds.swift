@@ -203,7 +203,11 @@ final class Worlds: Sendable {
         do { try await find(.default)?.withTurn { try $0.world.writeHeldOutcomes() } } catch {
             recipe.logger.warning("some answered webhooks will be sent again at the next start: \(error)")
         }
+        do { try await find(.default)?.withTurn { try $0.world.saveTickingClock(wall: $0.wall) } } catch {
+            recipe.logger.warning("the clock will be earlier at the next start: \(error)")
+        }
         do { try await find(.default)?.withTurn { try $0.world.closeDatabase() } } catch {
+            if (error as? DatabaseError)?.isLostFile == true { return recipe.logger.error("\(error)") }
             recipe.logger.warning("keep the -wal file with the database, because it still holds data: \(error)")
         }
     }

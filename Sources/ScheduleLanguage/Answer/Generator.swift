@@ -77,7 +77,9 @@ struct Generator {
         for frame in frames where !frame.isEmpty {
             guard let zone = frame.zone.map({ Zone(identifier: $0) }) ?? request.zone else { throw .unknownZone }
             let calendar = MomentCalendar(now: request.now, zone: zone)
-            var interpreter = Interpreter(frame: frame, utterance: utterance, calendar: calendar, asker: asker)
+            var interpreter = Interpreter(
+                frame: frame, utterance: utterance, calendar: calendar, asker: asker,
+                relatesBounds: request.relatesBounds)
             schedules.append(try interpreter.schedule())
         }
         if schedules.contains(where: \.isDayAssumed),

@@ -14,6 +14,8 @@ public struct ScheduleRequest: Sendable {
     public var now: Instant
     /// Whether `metadata` shall say which words were read as what.
     public var explain: Bool
+    /// This is false only in the replay of a recording of version 0.7.0 or earlier.
+    package var relatesBounds = true
 
     public init(
         prompt: String, purposes: [String] = [], events: [String] = [], recipients: [String] = [],

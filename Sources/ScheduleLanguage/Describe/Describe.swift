@@ -27,7 +27,13 @@ struct CronSentence {
     }
 
     var text: String {
-        let parts = [times, days, months.map { "in " + Self.list($0.map { EnglishNames.monthNames[$0 - 1] }) } ?? ""]
+        let names = months.map { Self.list($0.map { EnglishNames.monthNames[$0 - 1] }) }
+        if let monthDays, let names {
+            let isOneDate = monthDays.count == 1 && months?.count == 1
+            let dates = isOneDate ? "\(monthDays[0])" : "the \(Self.list(monthDays.map(Self.ordinal))) of"
+            return "\(times) on \(dates) \(names) every year"
+        }
+        let parts = [times, days, names.map { "in \($0)" } ?? ""]
         return parts.filter { !$0.isEmpty }.joined(separator: " ")
     }
 

@@ -22,6 +22,8 @@ struct Frame: Sendable {
 
     var start: BoundPoint?
     var end: BoundPoint?
+    /// Whether the prompt names another end before `end`.
+    var hasTwoEnds = false
     var lasting: Amount?
     /// "this week" or "next month"
     var period: (unit: TimeUnit, ahead: Int)?

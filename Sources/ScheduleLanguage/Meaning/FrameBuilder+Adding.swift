@@ -28,7 +28,9 @@ extension FrameBuilder {
         case .minutes(let minutes): frame.minutes += minutes
         case .window(let window): addWindow(window)
         case .start(let point): frame.start = point
-        case .end(let point): frame.end = point
+        case .end(let point):
+            if let first = frame.end, first != point { frame.hasTwoEnds = true }
+            frame.end = point
         case .period(let unit, let ahead): frame.period = (unit, ahead)
         case .lasting(let amount): frame.lasting = amount
         case .runs(let count): frame.runs = count

@@ -7,9 +7,7 @@ extension Interpreter {
         if let end = frame.end { recurrence.end = try endPoint(end, from: recurrence.start) }
         // "every day this week", "every Monday next month"
         if let period = frame.period {
-            guard recurrence.start == nil, recurrence.end == nil else {
-                throw .clarify("two_bounds", "Two starts or ends were given; which one is meant?")
-            }
+            guard recurrence.start == nil, recurrence.end == nil else { throw .twoBounds }
             let first = calendar.start(of: period.unit, ahead: period.ahead)
             let last = calendar.start(of: period.unit, ahead: period.ahead + 1).adding(days: -1)
             if period.ahead > 0 { recurrence.start = CivilDateTime(date: first) }

@@ -5,6 +5,11 @@ extension Interpreter {
     mutating func recurrence() throws(Refusal) -> Recurrence {
         moveBoundClock()
         let minutes = try minutesOfDay()
+        if relatesBounds {
+            try dateEndFromStart()
+            try extendOvernightWindow()
+            try joinBegunRange(lastMinute: minutes.minutes.max())
+        }
         var days = try dayPattern()
         try removeExceptions(from: &days)
         var recurrence = Recurrence(minutes: minutes, days: days)

@@ -53,10 +53,22 @@ extension Interpreter {
         // "next year on March 1"
         let years = frame.period.flatMap { $0.unit == .year ? $0.ahead : nil }
         let dates = frame.dates.map { day in years.map { DayReference.inYear(day, ahead: $0) } ?? .date(day) }
-        if !dates.isEmpty { return try checkedWeekday(dates) }
+        if !dates.isEmpty { return try checkedWeekday(restOfRange(dates)) }
         if let monthDays = frame.monthDays { return try monthReferences(monthDays) }
         guard let days = frame.days else { return [] }
         return frame.start?.day.map { [$0] } ?? days.days.sorted().map { .coming(weekday: $0) }
+    }
+
+    /// Drops the days of "daily, December 28-31" that are over, if the last is still to come.
+    private func restOfRange(_ days: [DayReference]) throws(Refusal) -> [DayReference] {
+        let isRange = zip(frame.dates, frame.dates.dropFirst()).allSatisfy {
+            $0.month == $1.month && $0.day + 1 == $1.day
+        }
+        guard relatesBounds, frame.dayStep == .day, isRange else { return days }
+        var reader = self
+        let minute = try reader.clockMinutes().max()
+        let dates = try days.map { day throws(Refusal) in try asker.date(of: day, minute: minute) }
+        return zip(days, dates).filter { $1 <= dates[dates.count - 1] }.map(\.0)
     }
 
     /// "Friday, March 6" must be a Friday.
@@ -92,7 +104,7 @@ extension Interpreter {
                 let dates = DateList.dates(
                     pattern, from: calendar.today, through: calendar.today.adding(months: 2), limit: 1)
                 guard let date = dates.first else { throw .otherWeekday }
-                result.append(.date(CalendarDay(month: date.month, day: date.day, year: date.year)))
+                result.append(.on(date))
             }
         }
         return result
@@ -111,13 +123,14 @@ extension Interpreter {
                 result.append(try calendar.instant(date, minute: minute))
             }
             for reference in references {
-                var date = try asker.date(of: reference, minute: calendar.zone == asker.zone ? minute : nil)
                 // "Today at midnight" and "Friday night at 1am" fall on the next calendar day.
-                let isEnd = isTonight || reference == .today || date.month == 12 && date.day == 31
-                if minute == 0 && isEnd || minute < 300 && frame.dayParts.contains(.night) {
-                    date = date.adding(days: 1)
+                func isAfter(_ date: CivilDate) -> Bool {
+                    let isEnd = isTonight || reference == .today || date.month == 12 && date.day == 31
+                    return minute == 0 && isEnd || minute < 300 && frame.dayParts.contains(.night)
                 }
-                result.append(try calendar.instant(date, minute: minute))
+                let canBeOver = calendar.zone == asker.zone && !(relatesBounds && isAfter(asker.today))
+                let date = try asker.date(of: reference, minute: canBeOver ? minute : nil)
+                result.append(try calendar.instant(isAfter(date) ? date.adding(days: 1) : date, minute: minute))
             }
         }
         return result

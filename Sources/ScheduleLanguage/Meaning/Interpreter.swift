@@ -7,6 +7,8 @@ struct Interpreter {
     let calendar: MomentCalendar
     /// The calendar in the request's zone. "Tomorrow" is resolved here even if the time is given in another zone.
     let asker: MomentCalendar
+    /// See `ScheduleRequest.relatesBounds`.
+    let relatesBounds: Bool
     var notes: [String] = []
     var isDayAssumed = false
 
@@ -14,6 +16,7 @@ struct Interpreter {
         try makeStep()
         makePeriod()
         try checkFrame()
+        if relatesBounds { try checkEnds() }
         makeWindowOfEnd()
         try boundByMoment()
         try settleWindows()

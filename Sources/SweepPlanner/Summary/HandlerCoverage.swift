@@ -1,7 +1,8 @@
 /// How much of the application's webhook handling the passing runs reached. It never fails a run.
 package struct HandlerCoverage: Codable, Sendable {
-    /// The method and path of each executor that has a job, and of those that got a webhook.
+    /// The method and path of each executor that has a job.
     private var routes: Set<String> = []
+    /// The routes among those that have received a webhook.
     private var calledRoutes: Set<String> = []
     /// The calls declared with `must_succeed`, and those that a handler made.
     private var declared: Set<String> = []

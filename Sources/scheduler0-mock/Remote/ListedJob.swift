@@ -8,6 +8,7 @@ struct ListedJob {
         "inactive": ("inactive", "inactive"), "ended": ("its end date comes before its next run", "ended"),
         "completed": ("completed", "completed"), "quota": ("execution quota used up", "no quota"),
         "impossible": ("the date never occurs", "impossible"), "no_lease": ("no local executor is pulling", "no lease"),
+        "awaits_report": ("it awaits the report of its local executor", "awaits report"),
         "idle-jobs-stay-idle": ("it left the queue while inactive (quirk idle-jobs-stay-idle)", "idle-jobs-stay-idle"),
     ]
 

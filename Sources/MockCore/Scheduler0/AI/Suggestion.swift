@@ -27,7 +27,10 @@ enum Suggestion {
         let json = try request.json()
         let number = try request.api.raftIndex(request.db)
         let requestID = "req_" + request.api.identifiers.requestID(number)
-        let outcome = suggestSendTimes(json, now: request.now, requestID: requestID) { [api = request.api] pointer in
+        let api = request.api
+        let outcome = suggestSendTimes(
+            json, now: request.now, requestID: requestID, usesOldRules: !api.hasWidenedQuirks
+        ) { pointer in
             api.isOnElseReport(.strictTimeWindows, at: pointer, "the real server ignores all or part of this window")
         }
         switch outcome {

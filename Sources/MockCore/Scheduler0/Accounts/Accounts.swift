@@ -43,6 +43,7 @@ enum Accounts {
     // MARK: Account
 
     private static func create(_ request: Request) throws -> HTTPResponse {
+        try StrictDecoding(api: request.api).check(newAccount: accountFields(request))
         let name = try name(request)
         let (api, db) = (request.api, request.db)
         // The first account would otherwise get the System account's ID, and with it that account's rules.
@@ -231,7 +232,7 @@ enum Accounts {
         guard let id = Int64(goUnsigned: text) else { throw Problem.accountIDNotAnInteger(text) }
         if let own = request.account?.id, own != id {
             let call = "\(request.call.method) \(request.operation.pathTemplate)"
-            try request.api.differences.advising("For \(call), use the operator login with X-Account-ID: \(id).") {
+            try request.api.differences.advising("For \(call), use the operator login with that ID in X-Account-ID.") {
                 try request.api.refuse(.accountHeaderEverywhere, .accountMismatch)
             }
         }

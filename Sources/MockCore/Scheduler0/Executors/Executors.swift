@@ -68,6 +68,7 @@ enum Executors {
     private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Executor", emptySecond: "body is nil")
         var body = try ExecutorBody(fields)
+        try StrictDecoding(api: request.api).check(executor: fields)
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
         try body.trim(request.api)
         let id = try insert(body, type: body.checkedType(request.api), createdBy: createdBy, request)
@@ -120,6 +121,7 @@ enum Executors {
         let fields = try request.fields("Executor", emptySecond: "body is nil")
         let id = try request.changedID(fields)
         let body = try ExecutorBody(fields)
+        try StrictDecoding(api: request.api).check(executor: fields)
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {

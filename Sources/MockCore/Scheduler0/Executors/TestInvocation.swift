@@ -11,9 +11,7 @@ enum TestInvocation {
     private static func invoke(_ request: Request) throws -> any HandlerReturn {
         let id = try request.pathID()
         let fields = try body(request)
-        if let job = fields.value("job"), job.objectValue != nil, request.api.hasWidenedQuirks {
-            try StrictDecoding(api: request.api).check(job: Fields(job, structName: "Job"), at: "/job")
-        }
+        try StrictDecoding(api: request.api).check(testInvocation: fields)
         let still = "the real server still calls the deleted executor"
         guard let executor = try StoredExecutor.find(id, request, evenDeleted: still) else {
             throw Problem.executorUnknown(id)

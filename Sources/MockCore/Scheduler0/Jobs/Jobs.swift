@@ -142,9 +142,9 @@ enum Jobs {
         try store(values, modifiedBy: modifiedBy, at: change.date ?? request.now, id: id, request)
         let updated = try find(id, request)
         // A reported one-time job is inactive already, but only in the mock.
-        let isPause = body.status == JobStatus.inactive.rawValue
-        if isPause { StandingWarnings(api: request.api).suspendAll(of: id) }
-        try CrashWarnings(api: request.api, db: request.db).report(changeOf: stored, to: updated, isPause: isPause)
+        if body.status == JobStatus.inactive.rawValue { try noteStop(of: id, request) }
+        let isResumed = (stored.status != .active || stored.dateDeleted != nil) && updated.status == .active
+        if isResumed { try CrashWarnings(api: request.api, db: request.db).report(activationOf: stored, as: updated) }
         try RunWarnings(api: request.api, db: request.db).report(changeOf: stored, to: updated)
         let planner = Planner(api: request.api, db: request.db)
         if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
@@ -152,12 +152,18 @@ enum Jobs {
             if try !planner.isLocal(executor: values.executorID) { try planner.leftLocalExecutor(job: id) }
         }
         try planner.planChanged(job: id)
-        let changed = try find(id, request)
-        // Planning makes a job that has ended inactive again.
-        let isResumed = stored.status == .inactive && updated.status == .active
-        try ScheduleWarnings(api: request.api).report(
-            endOf: changed, formerly: stored, isResumed: isResumed, request.db)
-        return .success(changed.json(request.api.quirks))
+        let isMoved = (updated.endDate, updated.timezone) != (stored.endDate, stored.timezone)
+        if isResumed || isMoved && updated.status == .active {
+            try ScheduleWarnings(api: request.api).report(endOf: updated, request.db)
+        }
+        return .success(try find(id, request).json(request.api.quirks))
+    }
+
+    /// Call this when the client pauses or deletes the job itself. The deletion of its project is taken for the
+    /// clean-up of a test, which production lacks.
+    private static func noteStop(of id: Int64, _ request: Request) throws {
+        try StandingWarnings(api: request.api, db: request.db).withdraw(.runsAfterEndDate, .reportsCrashServer, of: id)
+        request.api.quirkState.reportedJobs.remove(id)
     }
 
     private static func isDeletedByFault(_ id: Int64, _ request: Request) throws -> Bool {
@@ -204,7 +210,10 @@ enum Jobs {
         if try OtherJobs(request: request).delete(id) { return .noContent }
         let again = "the real server returns 204 for a job that is already deleted"
         let job = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
-        if job.dateDeleted == nil { try RunWarnings(api: request.api, db: request.db).report(deletionOf: id) }
+        if job.dateDeleted == nil {
+            try RunWarnings(api: request.api, db: request.db).report(deletionOf: id)
+            try noteStop(of: id, request)
+        }
         try remove(id, by: deletedBy, request)
         return .noContent
     }
@@ -219,8 +228,6 @@ enum Jobs {
         try request.db.run(
             "UPDATE jobs SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])
         try Planner(api: request.api, db: request.db).unplan(job: id)
-        StandingWarnings(api: request.api).withdrawAll(of: id)
-        request.api.quirkState.reportedJobs.remove(id)
     }
 
     static func deleteAll(ofProject project: Int64, by deletedBy: String, _ request: Request) throws {

@@ -21,6 +21,14 @@ enum Leases {
         try db.count("SELECT COUNT(*) FROM leases WHERE executor_id = ? AND expires_at > ?", [executor, now]) > 0
     }
 
+    static func failureReason(executor: Int64) -> String {
+        "local executor \(executor) has no lease, or its lease expired"
+    }
+
+    static func pulls(of executor: Int64, _ db: Database) throws -> Int64 {
+        try db.count("SELECT pulls FROM leases WHERE executor_id = ?", [executor])
+    }
+
     private enum Column: Int, SelectedColumn {
         case id, accountID, name, expiresAt, lastPullAt, pulls
     }

@@ -64,15 +64,20 @@ enum LocalExecutors {
             "SELECT COUNT(*) FROM jobs WHERE \(ofExecutor)", [executor, request.accountID])
         guard total > active.count else { return active }
         let api = request.api
-        let all = try api.quirkState.reportedJobs.isEmpty ? nil : jobs("? IS NOT NULL")
+        if api.markTriggered(.pullListsInactiveJobs) { return try jobs("? IS NOT NULL") }
+        let inactive = try api.quirkState.reportedJobs.isEmpty ? [] : jobs("status <> 'active' AND ? IS NOT NULL")
         // Skipping inactive jobs does not help with these, because they are active on the real server.
-        if let job = all?.first(where: { $0.status != .active && api.quirkState.reportedJobs.contains($0.id) }) {
+        let reported = inactive.filter { api.quirkState.reportedJobs.contains($0.id) }
+        if let job = reported.first {
             api.differences.advising(Quirk.reportedJobsStayActive.facts.instead) {
                 api.report(.pullListsInactiveJobs, "the real server lists the reported job \(job.id) again, as active")
             }
         }
-        let more = "the real server also lists \(Int(total) - active.count) inactive or ended jobs"
-        return api.isOnElseReport(.pullListsInactiveJobs, more) ? try all ?? jobs("? IS NOT NULL") : active
+        if case let others = Int(total) - active.count - reported.count, others > 0 {
+            let noun = others == 1 ? "job" : "jobs"
+            api.report(.pullListsInactiveJobs, "the real server also lists \(others) inactive or ended \(noun)")
+        }
+        return active
     }
 
     private static func find(_ request: Request) throws -> StoredExecutor {
@@ -128,7 +133,7 @@ enum LocalExecutors {
         guard let outcome = Outcome(rawValue: report.state),
             let job = try StoredJob.find(report.jobID, account: request.accountID, in: request.db)
         else { return }
-        CrashWarnings(api: request.api, db: request.db).report(report, of: job)
+        try CrashWarnings(api: request.api, db: request.db).report(report, of: job, from: executor)
         guard job.executorID == executor || request.api.options.usesOldRule(.reportsChangeAnyJob) else { return }
         try ReportedResult(report: report, outcome: outcome, job: job, request: request).apply()
     }

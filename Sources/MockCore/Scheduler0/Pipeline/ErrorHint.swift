@@ -7,6 +7,7 @@ enum ErrorHint: Equatable {
     case accountHeader
     case unknownAccount
     case spec(String)
+    case noTokens(account: Int64)
 }
 
 /// Builds hints for the server's log and the request log. The responses themselves keep the real server's messages.
@@ -18,6 +19,9 @@ extension Scheduler0 {
         case .unknownAccount:
             "there is no account \(call.header("X-Account-ID") ?? ""): X-Account-ID must be an account of this world"
         case .spec(let spec): specHint(spec)
+        case .noTokens(let account):
+            "account \(account) has 0 tokens, and a prompt costs one: give the account `tokens` in the seed, or send "
+                + "{\"amount\": 100} to PUT /accounts/\(account)/tokens/add"
         }
     }
 

@@ -218,6 +218,9 @@ extension Problem {
     static let classifyQuotaUsed = Problem(429, "monthly AI classify request limit reached")
     static let creditsExhausted = Problem(
         402, "platform AI credits exhausted; top up your balance or switch to your own provider key")
+    static func tokensExhausted(account: Int64) -> Problem {
+        Problem(402, creditsExhausted.message, advice: .noTokens(account: account))
+    }
     static let classifierDown = Problem(503, "intent classifier is not configured")
     static func localeUnsupported(_ locale: String, feature: String) -> Problem {
         Problem(400, "unsupported locale \(quoted(locale)): \(feature) currently only supports English (en*)")

@@ -3,11 +3,11 @@ import WireJSON
 
 /// What the real server's decoder rejects in a body before any rule is applied, including in fields it never uses.
 ///
-/// Measured: observed 1 (M3), observed 9 (F6, F7). The fields are those of server-behaviour 3.1 to 3.3.
+/// Measured: observed 1 (M3), observed 9 (F6, F7), observed 11 (E10). The fields are those of server-behaviour 3.1 to 3.3.
 struct StrictDecoding {
     let api: Scheduler0
 
-    private static let usedDates = ["startDate", "endDate"]
+    private static let usedDates = ["startDate", "endDate", "executionTime"]
 
     /// Decodes the job at the JSON pointer `place`.
     func body(ofJob json: JSON, at place: String = "") throws -> JobBody {
@@ -16,8 +16,8 @@ struct StrictDecoding {
         return try JobBody(fields: fields)
     }
 
-    func check(job fields: Fields, at place: String) throws {
-        let dates = Self.usedDates + ["lastExecutionDate"]
+    private func check(job fields: Fields, at place: String) throws {
+        let dates = ["startDate", "endDate", "lastExecutionDate"]
         try check(fields, dates: dates, texts: ["executionId", "deletedBy"], at: place)
     }
 
@@ -38,9 +38,31 @@ struct StrictDecoding {
         }
     }
 
+    func check(executor fields: Fields) throws {
+        guard !api.options.usesOldRule(.fewerStrictBodies) else { return }
+        try check(fields, texts: ["createdBy", "modifiedBy", "deletedBy"])
+    }
+
+    /// Inferred: the real server's errors name the row's type, and their status is 400.
+    func check(newAccount fields: Fields) throws {
+        guard !api.options.usesOldRule(.fewerStrictBodies) else { return }
+        try check(fields, ids: ["id"], texts: []) { $0.status == 400 ? $0 : Problem(400, $0.message) }
+    }
+
+    func check(testInvocation fields: Fields) throws {
+        if let job = fields.value("job"), job.objectValue != nil, api.hasWidenedQuirks {
+            try check(job: Fields(job, structName: "Job"), at: "/job")
+        }
+        guard !api.options.usesOldRule(.fewerStrictBodies), let time = fields.value("executionTime"),
+            let (quirk, problem) = fault(inDate: time, "executionTime")
+        else { return }
+        try api.refuse(quirk, problem, at: "/executionTime")
+    }
+
     /// Checks the named fields, and those that every row has.
     private func check(
-        _ fields: Fields, dates: [String] = [], texts: [String], at place: String = "",
+        _ fields: Fields, ids: [String] = ["id", "accountId"], dates: [String] = [], texts: [String],
+        at place: String = "",
         error realError: (Problem) -> Problem = { $0 }
     ) throws {
         for name in dates + ["dateCreated", "dateModified"] {
@@ -48,7 +70,7 @@ struct StrictDecoding {
             try api.refuse(quirk, realError(problem), at: "\(place)/\(name)")
         }
         do {
-            _ = try (fields.uint("id"), fields.uint("accountId"), texts.map(fields.string))
+            _ = try (ids.map(fields.uint), texts.map(fields.string))
         } catch let problem as Problem {
             try api.refuse(.strictJobDecoding, realError(problem), at: place)
         }

@@ -47,12 +47,13 @@ struct PromptPipeline {
         if try tokens() <= 0 {
             let message = "a prompt costs no token on the real server"
             _ = isBroke || request.api.isOnElseReport(.promptsCostNoToken, when: .status(200), message)
-            if costs { throw Problem.creditsExhausted }
+            if costs { throw try Problem.tokensExhausted(account: request.accountID) }
         }
         if let problem { throw problem }
         // If the classifier is down, the prompt is accepted unclassified. Read in source: server-behaviour 10.1, row 8.
         let classifies = body.isEnglish && request.fault(.classifier) == nil
-        let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
+        let engine = PromptEngine(
+            classifiesFirst: classifies && request.apiLevel == .v1_2, options: request.api.options)
         let explain = request.call.header("X-Mock-Explain") == "1"
         let scripted = request.api.prompts.outcome(body.prompt, timezone: body.timezone)
         switch try scripted ?? engine.generate(body, now: now(), explain: explain) {

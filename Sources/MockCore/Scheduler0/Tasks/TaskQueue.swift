@@ -117,10 +117,13 @@ struct TaskQueue {
     func create(_ jobs: [JobValues], sent: [JSON], account: Int64) throws -> JSON {
         let now = api.quirks.contains(.lastExecutionUnset) ? now : nil
         var batch: Int64?
-        let output = try zip(jobs, sent).map { values, sent in
-            let job = try Jobs.insert(values, account: account, batch: batch, api: api, db: db)
+        let output = try zip(jobs.indices, sent).map { index, sent in
+            let job = try api.differences.concerning("/\(index)/") {
+                let job = try Jobs.insert(jobs[index], account: account, batch: batch, api: api, db: db)
+                if job.status == .active { try ScheduleWarnings(api: api).report(endOf: job, db) }
+                return job
+            }
             batch = batch ?? job.id
-            try ScheduleWarnings(api: api).report(endOf: job, db)
             guard api.quirks.contains(.tasksEchoJobs) else { return job.json(api.quirks, lastExecution: now) }
             return try JobEcho(of: sent, api.quirks).json(job, lastExecution: now)
         }

@@ -24,6 +24,9 @@ struct AccountJobs {
         for job in jobs {
             try QuotaStops(api: api, db: db).forget(job: job.id)
             if try !requeue(job), job.status == .inactive { try planner.plan(job: job.id) }
+            if job.status == .inactive, planner.possibleRun(of: job) != nil {
+                try ScheduleWarnings(api: api).report(endOf: job, db)
+            }
         }
     }
 

@@ -9,14 +9,16 @@ struct CrashWarnings {
     let api: Scheduler0
     let db: Database
 
-    func report(changeOf old: StoredJob, to new: StoredJob, isPause: Bool) throws {
-        if isPause { api.quirkState.reportedJobs.remove(old.id) }
-        if old.status == .inactive, new.status == .active { try report(activationOf: old, as: new) }
-    }
+    private var standing: StandingWarnings { StandingWarnings(api: api, db: db) }
 
     /// Feature 3 activates and queues all jobs of the account.
     func report(featureThreeFor jobs: [StoredJob]) throws {
-        for job in jobs { try report(activationOf: job, as: job) }
+        for job in jobs where !hasEnded(job) {
+            try report(activationOf: job, as: job)
+            // After a fatal report the real server crashes at once, so no change is in time any more.
+            guard let fatal = api.quirkState.fatalReports[job.id] else { continue }
+            api.quirkState.warnedJobs[.reportsCrashServer]?[job.id] = .init(sentence: fatal.sentence, deadline: .epoch)
+        }
         let runs = RunWarnings(api: api, db: db)
         let running = try jobs.filter { try !hasEnded($0) && runs.runInProgress(of: $0.id) != nil }
         guard let job = running.first(where: \.spec.isEmpty) ?? running.first else { return }
@@ -26,9 +28,10 @@ struct CrashWarnings {
             "job \(job.id) is being called or retried, so the real server calls it twice, and \(effect)")
     }
 
-    private func report(activationOf old: StoredJob, as new: StoredJob) throws {
-        if !hasEnded(new) { StandingWarnings(api: api).resume(.reportsCrashServer, of: new.id) }
-        guard new.spec.isEmpty, !hasEnded(new), try !Planner(api: api, db: db).isLocal(executor: new.executorID)
+    func report(activationOf old: StoredJob, as new: StoredJob) throws {
+        guard !hasEnded(new) else { return }
+        if let fatal = api.quirkState.fatalReports[new.id] { standing.give(.reportsCrashServer, fatal, of: new.id) }
+        guard new.spec.isEmpty, try !Planner(api: api, db: db).isLocal(executor: new.executorID)
         else { return }
         let crash = "the real server crashes at every start once the finished one-time job \(old.id) is active again"
         if old.lastRun != nil {
@@ -48,14 +51,24 @@ struct CrashWarnings {
     // MARK: A worker's reports
 
     /// Call this before the reported outcome changes the job.
-    func report(_ report: LocalExecutionReport, of job: StoredJob) {
+    func report(_ report: LocalExecutionReport, of job: StoredJob, from executor: Int64) throws {
         guard !hasEnded(job) else { return }
         let isActive = job.status == .active || api.quirkState.reportedJobs.contains(job.id)
         if isActive, job.spec.isEmpty { api.quirkState.reportedJobs.insert(job.id) }
         guard report.executionVersion > 0, let cause = fatalPart(of: report, job) else { return }
         let sentence = "the real server crashes at every later start, because job \(job.id) is reported with \(cause)"
-        if isActive { api.warn(.reportsCrashServer, sentence) }
-        StandingWarnings(api: api).remember(.reportsCrashServer, of: job.id, sentence, isSuspended: !isActive)
+        let fatal = try api.quirkState.fatalReports[job.id] ?? warning(sentence, toWorker: executor)
+        api.quirkState.fatalReports[job.id] = fatal
+        if isActive { standing.give(.reportsCrashServer, fatal, of: job.id) }
+    }
+
+    /// A worker has a minute to delete or pause the job. A clock that outruns the worker does not shorten that time.
+    private func warning(_ sentence: String, toWorker executor: Int64) throws -> StandingWarnings.Warning {
+        let clock = api.engine.clock
+        let rate = if case .ticking(_, _, let rate) = clock.mode { rate } else { Int64(1) }
+        // An advance goes on as soon as it has the report. The worker's next pull may be on its way already.
+        let pullLimit = api.engine.advance == nil ? nil : (executor, try Leases.pulls(of: executor, db) + 2)
+        return .init(sentence: sentence, deadline: clock.now + .minutes(rate) + .milliseconds(1), pullLimit: pullLimit)
     }
 
     private func fatalPart(of report: LocalExecutionReport, _ job: StoredJob) -> String? {

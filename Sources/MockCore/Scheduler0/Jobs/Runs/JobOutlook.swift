@@ -7,6 +7,8 @@ struct JobOutlook {
     let api: Scheduler0
     let db: Database
 
+    private static let awaitsReport = "awaits_report"
+
     /// Why the job will not run, or nil if it will.
     func reason() throws -> String? {
         let schedule = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job.id)
@@ -15,7 +17,9 @@ struct JobOutlook {
         let planner = Planner(api: api, db: db)
         let rules = RunRules(api)
         if planner.possibleRun(of: job) == nil, !(rules.runsAfterEnd && schedule?.dueAt != nil) {
-            if job.spec.isEmpty, job.lastRun != nil { return "completed" }
+            if job.spec.isEmpty, job.lastRun != nil {
+                return try awaitsLateReport(schedule) ? Self.awaitsReport : "completed"
+            }
             return planner.timetable(of: job).isImpossible ? "impossible" : "ended"
         }
         if !rules.chargesAfterAttempt, try Quota(api: api, db: db).remaining(account: job.accountID) == 0 {
@@ -27,8 +31,19 @@ struct JobOutlook {
         guard schedule?.dueAt == nil else { return nil }
         // A recurring job that is active and has dates left is unplanned only if it left the queue while it was paused.
         // A local executor's one-time job is also unplanned between its time and its report.
-        let awaitsReport = try job.spec.isEmpty && planner.isLocal(executor: job.executorID)
-        return awaitsReport ? "ended" : Quirk.idleJobsStayIdle.name
+        guard try job.spec.isEmpty && planner.isLocal(executor: job.executorID) else {
+            return Quirk.idleJobsStayIdle.name
+        }
+        return api.options.usesOldRule(.workersReportsUnnoticed) ? "ended" : Self.awaitsReport
+    }
+
+    /// A one-time job whose run has failed for want of a lease stays in the pull until it is reported.
+    private func awaitsLateReport(_ schedule: Schedules.Entry?) throws -> Bool {
+        guard job.status == .active, schedule?.lastOutcome == .failure,
+            job.endDate ?? WorldClock.end >= api.engine.clock.now,
+            !api.quirks.contains(.reportedJobsStayActive), !api.options.usesOldRule(.workersReportsUnnoticed)
+        else { return false }
+        return try Planner(api: api, db: db).isLocal(executor: job.executorID)
     }
 
     private func isWithoutLease(_ executor: Int64) throws -> Bool {

@@ -61,8 +61,8 @@ extension JobRuns {
         let late = timetable(of: run.job).following(
             run.runAt, now: api.engine.clock.latest, RunRules(runsAfterEnd: true))
         // An attempt that lasts beyond the end is the last, whatever was predicted when the job was written.
-        guard let late else { return StandingWarnings(api: api).withdraw(.runsAfterEndDate, of: run.jobID) }
-        if try !isOfContractSuite(run) { RunWarnings(api: api, db: db).report(runOf: run.jobID, afterEndAt: late) }
+        guard let late else { return try StandingWarnings(api: api, db: db).withdraw(.runsAfterEndDate, of: run.jobID) }
+        if try !isOfContractSuite(run) { try RunWarnings(api: api, db: db).report(runOf: run.jobID, afterEndAt: late) }
     }
 
     /// The suite's jobs meet differences on purpose, and get no warning.

@@ -222,7 +222,7 @@ final class JobRuns: JobSource {
         if !isHeld { api.workerNotices.noteMissedRun(of: executor, during: api.engine.advance) }
         let message = "the real server logs no failure for a run that no local executor pulled"
         if isHeld || api.isOnElseReport(.noLeases, message) { return .handedOver }
-        return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
+        return fail(run, because: Leases.failureReason(executor: executor))
     }
 
     /// A report can come before its run, for example if a fault has postponed the run but the worker was on time.

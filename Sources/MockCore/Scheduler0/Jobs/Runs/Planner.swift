@@ -60,7 +60,7 @@ struct Planner {
         guard let next else {
             guard job.endDate != nil, api.hasObservedRules else { return false }
             if try isLocal(executor: job.executorID) { return api.markTriggered(.reportedJobsStayActive) }
-            return RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: queued)
+            return try RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: queued)
         }
         var message: String { "on the real server the next run stays at \(queued); here it is at \(next)" }
         return next != queued && api.isOnElseReport(.plannedRunStays, message)
@@ -70,6 +70,7 @@ struct Planner {
     private func staysIdle(_ job: StoredJob, _ old: Schedules.Entry, next: Instant?) -> Bool {
         guard let next else {
             guard api.hasObservedRules, !timetable(of: job).isImpossible else { return false }
+            if !api.quirks.contains(.idleJobsStayIdle), lateRun(of: job) != nil { return false }
             return api.isOnElseReport(.idleJobsStayIdle, "on the real server the job stays active without a next run")
         }
         // A job that stopped during its last call, and has missed no run since, is still in the real server's queue.
@@ -158,6 +159,16 @@ struct Planner {
             return nil
         }
         return (job.startDate == nil ? .firstRunAtOnce : .firstRunAtStartDate, onRealServer)
+    }
+
+    /// The run that the real server is still to make after the job's endDate, if the job is active.
+    func lateRun(of job: StoredJob) -> Instant? {
+        let timetable = timetable(of: job)
+        if let next = firstRunOnRealServer(of: job)?.1 ?? possibleRun(of: job) {
+            return next == job.endDate ? nil : timetable.runAfterEnd(from: next)
+        }
+        let queued = job.lastRun.flatMap { timetable.following($0, now: $0, RunRules(runsAfterEnd: true)) }
+        return queued.flatMap { $0 > now ? $0 : nil }
     }
 
     func timetable(of job: StoredJob) -> Timetable {

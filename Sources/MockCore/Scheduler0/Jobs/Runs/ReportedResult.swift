@@ -1,4 +1,5 @@
 import CivilTime
+import WireJSON
 
 /// Applies a success or failure that a job's own local executor has reported. Documented: product decisions, Leases.
 struct ReportedResult {
@@ -31,11 +32,28 @@ struct ReportedResult {
         try ListIndex.executionsOfRun.make(request)
         if try isRepeated() { return }
         if let failure = try leaseFailure() {
-            try db.run("DELETE FROM executions WHERE id = ?", [failure])
+            try db.run("DELETE FROM executions WHERE id = ?", [failure.id])
+            if !api.options.usesOldRule(.workersReportsUnnoticed) { try noteReplacement(of: failure) }
             api.pastRuns = PastRuns()
         } else if try !api.engine.awaitedRuns.isEmpty && !isOfEarlierRun() {
             try api.engine.endAwaitedRun(of: job.id, outcome, JobRuns(api: api, db: db), db)
         }
+    }
+
+    private func noteReplacement(of failure: StoredExecution) throws {
+        func nearest(_ comparison: String, _ order: String) throws -> Instant? {
+            try db.first(
+                """
+                SELECT date_created FROM executions
+                WHERE account_id = ? AND job_id = ? AND unique_id IS NULL AND last_execution \(comparison) ? AND state = 2
+                ORDER BY last_execution \(order) LIMIT 1
+                """, [job.accountID, job.id, failure.lastExecution]
+            ) { $0[0] as Instant }
+        }
+        try api.shared.replacedFailures.append(
+            ReplacedFailure(
+                job: .int(job.id), reason: Leases.failureReason(executor: job.executorID ?? 0), at: failure.dateCreated,
+                previous: nearest("<", "DESC"), next: nearest(">", "ASC")))
     }
 
     /// Whether this report was logged before. A worker sends a report again if it got no response.
@@ -47,8 +65,8 @@ struct ReportedResult {
             """, [job.accountID, job.id, report.uniqueID, report.lastExecution]) > 1
     }
 
-    /// The ID of the failure that the mock itself has logged for the reported run.
-    private func leaseFailure() throws -> Int64? {
+    /// The failure that the mock itself has logged for the reported run.
+    private func leaseFailure() throws -> StoredExecution? {
         let row = try db.first(
             """
             SELECT \(StoredExecution.columns) FROM executions
@@ -62,7 +80,7 @@ struct ReportedResult {
             let timetable = planner.timetable(of: job)
             nextRuns.append(timetable.first(from: changed, created: job.dateCreated, lastRun: row.lastExecution))
         }
-        return nextRuns.compactMap(\.self).allSatisfy { time < $0 } ? row.id : nil
+        return nextRuns.compactMap(\.self).allSatisfy { time < $0 } ? row : nil
     }
 
     /// Whether the report is for an earlier run that has no result yet. A report whose time fits no such run, for

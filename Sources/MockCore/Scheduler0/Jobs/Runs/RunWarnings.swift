@@ -9,10 +9,14 @@ struct RunWarnings {
 
     /// Returns whether the mock makes that run too.
     @discardableResult
-    func report(runOf job: Int64, afterEndAt run: Instant) -> Bool {
+    func report(runOf job: Int64, afterEndAt run: Instant) throws -> Bool {
+        if api.markTriggered(.runsAfterEndDate) { return true }
         let sentence = "the real server runs job \(job) once more after its endDate, at \(run)"
-        if api.isOnElseReport(.runsAfterEndDate, sentence) { return true }
-        StandingWarnings(api: api).remember(.runsAfterEndDate, of: job, sentence, dueAt: run)
+        let standing = StandingWarnings(api: api, db: db)
+        if api.quirkState.warnedJobs[.runsAfterEndDate]?[job]?.deadline != run {
+            try standing.withdraw(.runsAfterEndDate, of: job)
+        }
+        standing.give(.runsAfterEndDate, .init(sentence: sentence, deadline: run), of: job)
         return false
     }
 

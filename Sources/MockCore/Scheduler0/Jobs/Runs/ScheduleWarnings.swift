@@ -35,38 +35,20 @@ struct ScheduleWarnings {
         }
     }
 
-    /// Brings the warning about a job's end up to date after an update.
-    func report(endOf job: StoredJob, formerly old: StoredJob, isResumed: Bool, _ db: Database) throws {
-        let isMoved = (job.endDate, job.timezone) != (old.endDate, old.timezone)
-        guard isMoved || isResumed else { return }
-        let standing = StandingWarnings(api: api)
-        let planner = Planner(api: api, db: db)
-        // A job that has ended, or has no further run, keeps the run that the real server has queued.
-        if isMoved, old.endDate.map({ $0 > api.engine.clock.now }) ?? true, planner.possibleRun(of: job) != nil {
-            standing.withdraw(.runsAfterEndDate, of: job.id)
-        }
-        // A job that has missed a run while it was paused has left that queue.
-        let hasHadLastRun = job.lastRun.map { planner.timetable(of: job).following($0, now: $0) == nil } ?? false
-        if isResumed, hasHadLastRun || !api.differences.hasNoted(.idleJobsStayIdle) {
-            standing.resume(.runsAfterEndDate, of: job.id)
-        }
-        try report(endOf: job, db)
-    }
-
-    /// Reports an endDate that a request has put between two runs. Observed: observed 7 (J2).
+    /// Judges the endDate of an active job that a request has created, resumed or given another end.
+    /// Observed: observed 7 (J2).
     func report(endOf job: StoredJob, _ db: Database) throws {
-        let now = api.engine.clock.now
-        // An end beyond the horizon stands for "never". The other quirks change the runs, and have their own warning.
-        guard job.status == .active, let end = job.endDate, end > now, end < now + Self.horizon,
-            !api.quirks.contains(.runsAfterEndDate),
-            ![.zuluDatesAreLocal, .cronSecondsFirst, .idleJobsStayIdle].contains(where: api.differences.hasNoted)
-        else { return }
-        if job.createdBy.hasPrefix(JobRuns.suitesAuthor) { return }
         let planner = Planner(api: api, db: db)
-        guard let first = planner.firstRunOnRealServer(of: job)?.1 ?? planner.possibleRun(of: job), first < end,
-            let late = planner.timetable(of: job).runAfterEnd(from: first),
-            try !planner.isLocal(executor: job.executorID)
+        // A job without a further run keeps the one that the real server has queued, and so its warning.
+        if job.endDate == nil || planner.possibleRun(of: job) != nil {
+            try StandingWarnings(api: api, db: db).withdraw(.runsAfterEndDate, of: job.id)
+        }
+        // An end beyond the horizon stands for "never". The other quirks change the runs, and have their own warning.
+        guard let end = job.endDate, end < api.engine.clock.now + Self.horizon,
+            !api.quirks.contains(.runsAfterEndDate), !job.createdBy.hasPrefix(JobRuns.suitesAuthor),
+            ![.zuluDatesAreLocal, .cronSecondsFirst, .idleJobsStayIdle].contains(where: api.differences.hasNoted),
+            let late = planner.lateRun(of: job), try !planner.isLocal(executor: job.executorID)
         else { return }
-        RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: late)
+        try RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: late)
     }
 }

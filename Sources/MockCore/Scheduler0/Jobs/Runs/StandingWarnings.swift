@@ -1,61 +1,39 @@
 import CivilTime
 
-/// Keeps the warnings that predict what the real server will do with a job, so that they go when the client prevents it.
+/// Keeps the warnings that predict what the real server will do with one job. Such a warning goes only if the client
+/// changes that job itself, and in time.
 struct StandingWarnings {
     struct Warning {
         let sentence: String
-        /// When the prediction comes true, after which it stays.
-        let dueAt: Instant?
-        /// Whether the job is paused, so that the warning does not apply for now.
-        var isSuspended: Bool
+        /// A change is in time before this instant.
+        let deadline: Instant
+        /// It is also in time until this executor has made so many pulls.
+        var pullLimit: (executor: Int64, pulls: Int64)?
     }
 
     let api: Scheduler0
+    let db: Database
 
-    /// Notes that a warning is about this job. The caller gives it, unless it is suspended.
-    func remember(_ quirk: Quirk, of job: Int64, _ sentence: String, dueAt: Instant? = nil, isSuspended: Bool = false) {
-        if let old = api.quirkState.warnedJobs[quirk]?[job], old.sentence != sentence, isShown(old) {
-            api.differences.reword(quirk, sentence)
-        }
-        api.quirkState.warnedJobs[quirk, default: [:]][job] = Warning(
-            sentence: sentence, dueAt: dueAt, isSuspended: isSuspended)
-    }
-
-    func withdraw(_ quirk: Quirk, of job: Int64) { change(quirk, of: job) { $0 = nil } }
-
-    func withdrawAll(of job: Int64) {
-        for quirk in Array(api.quirkState.warnedJobs.keys) { withdraw(quirk, of: job) }
-    }
-
-    func suspendAll(of job: Int64) {
-        for quirk in Array(api.quirkState.warnedJobs.keys) { change(quirk, of: job) { $0?.isSuspended = true } }
-    }
-
-    /// Warns again, because the job is active again.
-    func resume(_ quirk: Quirk, of job: Int64) {
-        guard let warning = open(quirk, of: job), warning.isSuspended else { return }
+    /// A job that has a warning of this quirk keeps it, with its deadline.
+    func give(_ quirk: Quirk, _ warning: Warning, of job: Int64) {
         api.warn(quirk, warning.sentence)
-        remember(quirk, of: job, warning.sentence, dueAt: warning.dueAt)
-    }
-
-    private func isShown(_ warning: Warning) -> Bool {
-        api.differences.entries.contains { $0.difference.sentence == warning.sentence }
-    }
-
-    private func open(_ quirk: Quirk, of job: Int64) -> Warning? {
-        guard let warning = api.quirkState.warnedJobs[quirk]?[job] else { return nil }
-        return warning.dueAt.map { $0 > api.engine.clock.now } ?? true ? warning : nil
+        guard api.quirkState.warnedJobs[quirk]?[job] == nil else { return }
+        api.quirkState.warnedJobs[quirk, default: [:]][job] = warning
     }
 
     /// The difference goes with the last of its jobs. Until then it names one to which it still applies.
-    private func change(_ quirk: Quirk, of job: Int64, _ change: (inout Warning?) -> Void) {
-        guard let old = open(quirk, of: job) else { return }
-        change(&api.quirkState.warnedJobs[quirk, default: [:]][job])
-        guard isShown(old) else { return }
-        let others = api.quirkState.warnedJobs[quirk, default: [:]].lazy.filter { !$0.value.isSuspended }
-        guard let other = others.max(by: { $0.key < $1.key }) else {
-            return api.differences.withdraw(quirk, count: .max)
+    func withdraw(_ quirks: Quirk..., of job: Int64) throws {
+        for quirk in quirks {
+            guard let warning = api.quirkState.warnedJobs[quirk]?[job], try isInTime(warning) else { continue }
+            api.quirkState.warnedJobs[quirk]?[job] = nil
+            api.differences.replace(example: warning.sentence) {
+                api.quirkState.warnedJobs[quirk]?.max { $0.key < $1.key }?.value.sentence
+            }
         }
-        api.differences.reword(quirk, other.value.sentence)
+    }
+
+    private func isInTime(_ warning: Warning) throws -> Bool {
+        try api.engine.clock.now < warning.deadline
+            || warning.pullLimit.map { try Leases.pulls(of: $0.executor, db) < $0.pulls } ?? false
     }
 }

@@ -1,0 +1,79 @@
+internal import CivilTime
+
+/// Reads a schedule's start and its end in the light of each other.
+extension Interpreter {
+    /// "until 5pm through Friday", "between 9am and 5pm until 3pm"
+    func checkEnds() throws(Refusal) {
+        if frame.hasTwoEnds { throw .twoBounds }
+        guard frame.end?.day == nil, let end = frame.end?.clock, let window = frame.windows.last else { return }
+        // The window's am and pm are not settled yet.
+        if window.to.map({ $0.minuteOfDay % 720 }) != end.minuteOfDay % 720 { throw .twoBounds }
+    }
+
+    /// Gives an end that is only a time the day of the start, or the next: "starting at 8pm tonight until 11pm".
+    mutating func dateEndFromStart() throws(Refusal) {
+        guard let start = frame.start, let from = start.clock, let to = frame.end?.clock else { return }
+        let isOvernight = to.minuteOfDay <= from.minuteOfDay
+        guard frame.end?.day == nil else {
+            // "starting at 8pm until 2am tomorrow": a start without a day opens a window that closes at midnight.
+            if start.day == nil, isOvernight, frame.timeStep != nil { throw .unclearEnd }
+            return
+        }
+        guard let day = start.day else { return }
+        // "from 8pm tonight until 11" can end in the evening or in the morning.
+        let isInDoubt = isOvernight && (!to.hasMeridiem || to.hour >= 12) && from.minuteOfDay - to.minuteOfDay < 12 * 60
+        guard !frame.hasDay, !isInDoubt else { throw .unclearEnd }
+        frame.end?.day = .on(try asker.date(of: day, minute: nil).adding(days: isOvernight ? 1 : 0))
+    }
+
+    /// Lets the window of a single day end on the next: "tonight from 10pm until 2am".
+    mutating func extendOvernightWindow() throws(Refusal) {
+        guard let day = frame.start?.day, frame.start == frame.end else { return }
+        for window in frame.windows {
+            guard let from = window.from, let to = window.to, to.minuteOfDay < from.minuteOfDay else { continue }
+            guard frame.windows.count == 1, !frame.hasDay else { throw .unclearEnd }
+            frame.start?.clock = from
+            frame.end = BoundPoint(day: .on(try asker.date(of: day, minute: nil).adding(days: 1)), clock: to)
+        }
+    }
+
+    /// Moves a start without a year into the past, if today is within the range: "from December 28 to January 3".
+    mutating func joinBegunRange(lastMinute: Int?) throws(Refusal) {
+        guard let day = frame.start?.day, day.comesEveryYear else { return }
+        let next = try asker.date(of: day, minute: nil)
+        let previous = try MomentCalendar(now: asker.now - .days(365), zone: asker.zone).date(of: day, minute: nil)
+        // In February, "from March 1 to February 28" means the coming year.
+        guard previous < asker.today, next > asker.today.adding(months: 1) else { return }
+        if let end = frame.end?.day {
+            guard try asker.date(of: end, minute: lastMinute) < next else { return }
+        } else {
+            guard let lasting = frame.lasting, frame.end == nil else { return }
+            let last = try asker.adding(lasting, to: previous).adding(days: -1)
+            guard last >= asker.today, last < next.adding(months: -1) else { return }
+            (frame.end, frame.lasting) = (BoundPoint(day: .on(last)), nil)
+        }
+        frame.start?.day = .on(previous)
+    }
+}
+
+extension DayReference {
+    static func on(_ date: CivilDate) -> DayReference {
+        .date(CalendarDay(month: date.month, day: date.day, year: date.year))
+    }
+
+    fileprivate var comesEveryYear: Bool {
+        switch self {
+        case .date(let day): day.year == nil
+        case .inNamedMonth(_, _, let year): year == nil
+        default: false
+        }
+    }
+}
+
+extension Refusal {
+    static let twoBounds = clarify("two_bounds", "Two starts or ends were given; which one is meant?")
+    fileprivate static let unclearEnd = clarify(
+        "ambiguous_end",
+        "When does it end? Say for example 'from 10pm tonight until 2am tomorrow', or 'between 9am and 5pm' for every day."
+    )
+}

@@ -1,0 +1,46 @@
+import CivilTime
+import ScheduleLanguage
+import Testing
+
+/// A start and an end that depend on each other, asked for on Thursday, 31 December 2026 at 10:00.
+@Suite struct RangeTests {
+    private func runs(_ phrase: String) throws -> String {
+        let now = try #require(Instant(rfc3339: "2026-12-31T10:00:00Z"))
+        switch schedule(ScheduleRequest(prompt: "Remind me to stretch \(phrase)", now: now)) {
+        case .refused(let refusal): return refusal.reason
+        case .jobs(let jobs):
+            return jobs.flatMap { [$0.nextRunAt, $0.endDate] }.map { $0?.prefix(16) ?? "never" }.joined(separator: " ")
+        }
+    }
+
+    @Test(arguments: [
+        ("every 30 minutes starting at 8pm tonight until 11pm", "2026-12-31T20:00 2026-12-31T23:00"),
+        ("every hour starting at 10pm tonight until 2am", "2026-12-31T22:00 2027-01-01T02:00"),
+        ("every hour starting tomorrow at 9am until 5pm", "2027-01-01T09:00 2027-01-01T17:00"),
+        ("every hour tonight from 10pm until 2am", "2026-12-31T22:00 2027-01-01T02:00"),
+        ("every hour on January 5 between 10pm and 2am", "2027-01-05T22:00 2027-01-06T02:00"),
+        ("every hour from 10pm to 2am", "2026-12-31T22:00 never"),
+        ("every 30 minutes starting at 8pm tonight until 11", "ambiguous_end"),
+        ("every hour starting at 10pm tonight until 2", "ambiguous_end"),
+        ("every hour on weekdays starting Monday at 9am until 5pm", "ambiguous_end"),
+        ("every hour starting at 8pm until 2am tomorrow", "ambiguous_end"),
+        ("every hour between 9am and 5pm until 3pm", "two_bounds"),
+        ("every day at 9am until Friday, until January 9", "two_bounds"),
+        ("on New Year's Eve at midnight", "2027-01-01T00:00 2027-01-01T00:00"),
+        ("on Thursday night at 1am", "2027-01-01T01:00 2027-01-01T01:00"),
+        ("on New Year's Eve at 8am", "2027-12-31T08:00 2027-12-31T08:00"),
+        ("every day from December 28 to January 3 at 8pm", "2026-12-31T20:00 2027-01-03T20:00"),
+        ("every day at 8pm starting December 28 for 2 weeks", "2026-12-31T20:00 2027-01-10T20:00"),
+        ("every day December 28-31 at 8pm", "2026-12-31T20:00 2026-12-31T20:00"),
+        ("every day from December 28 to December 31 at 8am", "2027-12-28T08:00 2027-12-31T08:00"),
+        ("every day at 8pm from January 10 to January 5", "2027-01-10T20:00 2028-01-05T20:00"),
+    ])
+    func theFirstAndTheLastRun(phrase: String, expected: String) throws { #expect(try runs(phrase) == expected) }
+
+    @Test(arguments: [
+        ("0 0 1 1 *", "at 00:00 on 1 January every year"),
+        ("0 9 1,15 1,7 *", "at 09:00 on the 1st and 15th of January and July every year"),
+        ("0 0 1 * *", "at 00:00 on the 1st of every month"),
+    ])
+    func theDaysOfNamedMonthsAreDescribedAsDates(spec: String, words: String) { #expect(describe(spec) == words) }
+}
