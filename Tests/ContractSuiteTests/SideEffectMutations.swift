@@ -43,11 +43,13 @@ enum SideEffectMutations {
         var rows = [
             ("listJobs", 200, "reading the lists, the log, the counters and a task changes nothing"),
             ("updateAISettings", 422, "a refused updateAISettings changes nothing"),
+            ("archiveCredential", 204, "archiveCredential changes only its row"),
             ("deleteProject", 204, "deleteProject changes only its row and its jobs"),
         ]
         rows += (kinds.map { "get\($0)" } + ["pullLocalExecutorJobs", "testInvokeExecutor"]).map {
             ($0, 200, "\($0) changes nothing")
         }
+        rows += ["createProject", "updateJob", "deleteJob"].map { ($0, 403, "\($0) without its scope changes nothing") }
         for kind in kinds {
             for operation in [kind == "Job" ? "createJobs" : "create\(kind)", "update\(kind)", "delete\(kind)"] {
                 rows.append((operation, 400, "a refused \(operation) changes nothing"))
@@ -84,6 +86,10 @@ enum SideEffectMutations {
                 "planned runs are counted late", sees: "side-effects", of: ["getExecutionTotals"],
                 after("GET", 200) { json, times in json.set("/data/scheduled", .int(times)) }
             ).that(.passes),
+            Mutation(
+                "an earlier prompt is counted late", sees: "schedule", of: ["scheduleFromPrompt", "getAIUsage"],
+                after("POST", 400) { json, _ in json.edit("/data/prompt/used") { .int(($0.intValue ?? 0) + 1) } }
+            ).that(.passes),
         ]
 
     private static let prompts: [Mutation] = [
@@ -94,7 +100,7 @@ enum SideEffectMutations {
         Mutation(
             "a \(status) of \(operation) uses quota", sees: scenario, of: [operation, "getAIUsage"],
             after("POST", status) { json, times in json.edit("/data/prompt/used") { .int(($0.intValue ?? 0) + times) } }
-        ).that(.fails("no quota or token is used when \(title)"))
+        ).that(.fails("\(title), at no cost"))
     }
 
     private static let unknownFields: [Mutation] =

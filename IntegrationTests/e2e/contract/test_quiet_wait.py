@@ -87,3 +87,12 @@ def test_a_key_without_its_account_is_told_what_is_missing(command):
     with mock(no_admin=True, profile="server") as url:
         result = run(command, "--base-url", url, *KEY[:4])
     assert result.returncode == 2 and "--account-id" in result.stderr
+
+
+@pytest.mark.slow
+def test_calibrating_a_cured_node_keeps_its_switch(tmp_path):
+    file = tmp_path / "profile.json"
+    file.write_text(json.dumps({"quirks": {"running-jobs-are-requeued": False}}))
+    result, writes = against(busy, "calibrate", "--check", file, "--output", file)
+    quirks = json.loads(file.read_text())["quirks"]
+    assert (result.returncode, writes[0], quirks["running-jobs-are-requeued"]) == (0, 0, False) and len(quirks) > 50

@@ -20,6 +20,11 @@ package struct Baseline: Sendable, Hashable {
     }
 
     var entries: [Entry] = []
+
+    /// Whether the name of an accepted cause or of its check begins with this text.
+    package func lists(_ start: String) -> Bool {
+        entries.contains { $0.cause.hasPrefix(start) || $0.places.contains { $0.hasPrefix(start) } }
+    }
     /// The user's notes at the top level of the file.
     private var notes: JSONObject = [:]
 

@@ -54,7 +54,7 @@ extension TestContext {
         return first == second || unset.contains(first ?? .null) && unset.contains(second ?? .null)
     }
 
-    private func note(_ mismatch: Mismatch) {
+    func note(_ mismatch: Mismatch) {
         var mismatch = mismatch
         mismatch.source = mismatch.source ?? recorder.last
         recorder.state.withLock { [mismatch] in $0.seen.changedFields.append(mismatch) }

@@ -239,7 +239,9 @@ struct RunScenario: Sendable {
                 hasRunTwice(.ranges, $0)
             }
             if hasRunTwice(.ranges, log) { return }
-            guard hasRunTwice(.ending, log) else { throw test.skipped(because: "a simpler job has not run either") }
+            guard [.ending, .dated].allSatisfy({ hasRunTwice($0, log) }) else {
+                throw test.skipped(because: "a simpler job has not run either")
+            }
             throw log.mismatch(
                 "a run at each end of a range", found: "at most one for \(all(.ranges).compactMap(\.spec))")
         }

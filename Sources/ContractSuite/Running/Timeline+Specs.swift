@@ -50,11 +50,16 @@ extension Timeline {
         return ([list(seconds.map { local($0).second })] + fields).joined(separator: " ")
     }
 
-    /// A spec whose ranges of seconds, minutes and hours all end at the next second. It is nil if that begins a minute.
+    /// A spec whose ranges all end at the next second. It is nil if that begins a minute.
     func rangeSpec(from second: Int64) -> String? {
         let end = CivilDateTime(clockSeconds: date(second + 1).secondsRoundedDown)
         guard end.second > 0 else { return nil }
-        return [end.second, end.minute, end.hour].map { $0 > 0 ? "\($0 - 1)-\($0) " : "0 " }.joined() + "* * *"
+        func range(to last: Int, from lowest: Int = 0) -> String { last > lowest ? "\(last - 1)-\(last)" : "\(last)" }
+        // A spec that names both the day and the weekday matches either.
+        let fields = SpecField.allCases.map {
+            $0 == .day ? "*" : range(to: $0.value(at: end), from: $0.values.lowerBound)
+        }
+        return ([range(to: end.second)] + fields).joined(separator: " ")
     }
 
     /// A job that runs at these seconds. It ends on the last, because the real server would otherwise run it once more.

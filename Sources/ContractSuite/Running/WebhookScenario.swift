@@ -177,7 +177,7 @@ struct WebhookScenario: Sendable {
             }
             try test.expect(
                 second?.method == first.method, "the same request at the Location of the 307",
-                found: second.map { "a \($0.method)" } ?? "none with job \(job.id)")
+                found: second.map { "a \($0.method)" } ?? "no request there with job \(job.id) in its body")
             let log = try await test.pollLog({ try await RunLog(of: timeline) }, isEmpty: \.isEmpty) {
                 !$0.attempts(of: job).isEmpty
             }

@@ -1,4 +1,3 @@
-import ContractReport
 import Scheduler0Client
 import WireJSON
 
@@ -11,6 +10,14 @@ struct AccountView: Sendable {
         /// The numbers in a response. Its dates can follow the clock.
         case counters(String)
         case whole(String)
+    }
+
+    struct Change: Sendable {
+        /// The name of the item, such as `job 7`.
+        let item: String
+        /// A field's name, `new` or `gone`.
+        let aspect: String
+        let description: String
     }
 
     /// For each part that could be read, its items by name, such as `job 7`.
@@ -44,11 +51,17 @@ struct AccountView: Sendable {
             return named(rows) { "log row \($0)" }
         case .counters(let path):
             guard let response = await reader.get(path), response.status == 200 else { return nil }
-            return ["GET \(path)": numbers(in: response.data)]
+            return [name(of: path): numbers(in: response.data)]
         case .whole(let path):
             guard let response = await reader.get(path), [200, 404].contains(response.status) else { return nil }
-            return response.status == 200 ? ["GET \(path)": response.data] : [:]
+            return response.status == 200 ? [name(of: path): response.data] : [:]
         }
+    }
+
+    /// The name has no ID, so that a baseline knows it in the next run.
+    private static func name(of path: String) -> String {
+        path.hasPrefix("/async-tasks/")
+            ? "the task" : String(path.replacing(/\/accounts\/[0-9]+/, with: "/account").dropFirst())
     }
 
     /// `scheduled` counts the planned runs, which a cluster can log minutes late.
@@ -59,21 +72,22 @@ struct AccountView: Sendable {
         return .object(JSONObject(fields.filter { $1.doubleValue != nil && $0 != "scheduled" }))
     }
 
-    /// Describes each item that differs from an earlier view. The keys are the items' names.
-    func changes(since earlier: AccountView) -> [String: String] {
-        var changes: [String: String] = [:]
+    func changes(since earlier: AccountView) -> [Change] {
+        var changes: [Change] = []
         for (part, after) in items {
             guard let before = earlier.items[part] else { continue }
-            for name in before.keys where after[name] == .none { changes[name] = "\(name) is gone" }
+            for name in before.keys where after[name] == .none {
+                changes.append(Change(item: name, aspect: "gone", description: "\(name) is gone"))
+            }
             for (name, item) in after {
                 if let old = before[name] {
-                    changes[name] = Self.changedFields(from: old, to: item).map { "\(name) has \($0)" }
+                    changes += Self.changedFields(of: name, from: old, to: item)
                 } else if !Self.isFirstPlan(item, among: before.values) {
-                    changes[name] = "\(name) is new"
+                    changes.append(Change(item: name, aspect: "new", description: "\(name) is new"))
                 }
             }
         }
-        return changes
+        return changes.sorted { $0.description < $1.description }
     }
 
     /// Such a row is a late effect of the job's creation.
@@ -82,40 +96,12 @@ struct AccountView: Sendable {
     }
 
     /// Only numbers are quoted, because a string may be a secret.
-    private static func changedFields(from old: JSON, to new: JSON) -> String? {
+    private static func changedFields(of item: String, from old: JSON, to new: JSON) -> [Change] {
         let names = Set((old.objectValue?.keys ?? []) + (new.objectValue?.keys ?? []))
-        let changed = names.sorted().filter { !TestContext.agree(old[$0], new[$0]) }.map { name in
-            guard let before = old[name], let after = new[name], before.doubleValue != nil, after.doubleValue != nil
-            else { return "another \(name)" }
-            return "\(name) \(after.text) instead of \(before.text)"
-        }
-        return changed.isEmpty ? nil : changed.joined(separator: ", ")
-    }
-}
-
-extension TestContext {
-    /// - Parameter request: The exchange that is to blame.
-    func expectNoChanges(_ changes: [String: String], by request: Recorder.Recorded?) throws(Mismatch) {
-        guard !changes.isEmpty else { return }
-        throw Mismatch(
-            expected: "no change that the request does not name",
-            found: "that " + changes.values.sorted().joined(separator: "; "), source: request)
-    }
-
-    /// Runs the check of a prompt that must be refused, and then checks that it has cost nothing. The second check sends
-    /// no prompt of its own, since that could reach a model. Observed: observed 11 (E7).
-    func checkRefusedPrompt(
-        _ title: String, _ operationID: String, in account: Int64, _ body: () async throws -> Void
-    ) async throws(Stop) {
-        let counters = AccountView.aiCounters(of: account)
-        let before = await AccountView(counters, of: account, self)
-        try await check(title, operationID, body)
-        let request = recorder.last
-        try await check("no quota or token is used when \(title)", operationID) {
-            guard request?.exchange.status ?? 0 >= 400 else { throw skipped(because: SkipReason.notRefused) }
-            let after = await AccountView(counters, of: account, self)
-            if before.isEmpty || after.isEmpty { throw skipped(because: SkipReason.unreadableAccount) }
-            try expectNoChanges(after.changes(since: before), by: request)
+        return names.filter { !TestContext.agree(old[$0], new[$0]) }.map { name in
+            let numbers = [old[name], new[name]].compactMap { $0?.doubleValue == nil ? nil : $0?.text }
+            let change = numbers.count == 2 ? "went from \(numbers[0]) to \(numbers[1])" : "changed"
+            return Change(item: item, aspect: name, description: "\(name) of \(item) \(change)")
         }
     }
 }

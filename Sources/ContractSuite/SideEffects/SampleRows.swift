@@ -13,6 +13,8 @@ struct SampleRows: Sendable {
         let method: String
         let path: String
         var fields: JSONObject?
+        /// Whether it is sent with `credential`, which may only read.
+        var isOfReader = false
 
         init(_ operationID: String, _ method: String, _ path: String, _ fields: JSONObject? = nil) {
             (self.operationID, self.method, self.path, self.fields) = (operationID, method, path, fields)
@@ -34,6 +36,7 @@ struct SampleRows: Sendable {
     let job: RowID
     let localJob: RowID
     let task: String
+    private let reader: Scheduler0
 
     /// The rows in an order in which they can be deleted.
     var deletable: [RowID] { [localJob, executor, credential, project] }
@@ -52,6 +55,7 @@ struct SampleRows: Sendable {
             executor = RowID(collection: "executors", id: webhook.id)
             let key = try await Caller.made(by: test.client, in: test.home.account, [.read], test.recorder)
             credential = RowID(collection: "credentials", id: key.credentialID)
+            reader = key.client
             var distant = fixture.job(data: "webhook")
             distant.executorID = webhook.id
             task = try await test.submit([distant, fixture.job(data: "local")], by: test.client)
@@ -98,6 +102,10 @@ struct SampleRows: Sendable {
         Request("delete\(row.kind)", "DELETE", row.path, ["deletedBy": .string(test.author)])
     }
 
+    var archiving: Request {
+        Request("archiveCredential", "POST", "\(credential.path)/archive", ["archivedBy": .string(test.author)])
+    }
+
     var invocation: Request { Request("testInvokeExecutor", "POST", "\(executor.path)/test-invoke", [:]) }
 
     func report(state: ExecutionState) -> Request {
@@ -110,7 +118,8 @@ struct SampleRows: Sendable {
         let isList = ["createJobs", "reportLocalExecutions"].contains(request.operationID)
         let body: JSON? = request.fields.map { isList ? [.object($0)] : .object($0) }
         let admin = request.path.hasPrefix("/accounts") ? test.callers.admin.map(RawCaller.client) : nil
-        let response = try await test.raw(request.method, request.path, body, as: admin)
+        let response = try await test.raw(
+            request.method, request.path, body, as: request.isOfReader ? .client(reader) : admin)
         test.recorder.ignoreReturnedRow()
         if let secret = response.data["plaintextSecret"]?.stringValue, response.status == 201 {
             test.recorder.keepSecret(secret, "the secret of a credential, shown again")

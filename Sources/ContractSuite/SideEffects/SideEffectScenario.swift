@@ -20,6 +20,8 @@ struct SideEffectScenario: Sendable {
     }
 
     private let rows: SampleRows
+    /// A second set, which the requests must leave alone.
+    private let others: SampleRows
     private let parts: [AccountView.Part]
     private var view: AccountView
     /// The items that reading the account has changed. No later request is blamed for them.
@@ -37,8 +39,7 @@ struct SideEffectScenario: Sendable {
             test.callers.home = try await test.caller(in: accounts.account(for: .schedules, tokens: 50), by: admin)
             await accounts.provideExecutions(in: test.home.account, test.recorder, timeout: test.options.timeout)
             rows = try await SampleRows(test)
-            // The second set has the rows that no request names.
-            let others = try await SampleRows(test)
+            others = try await SampleRows(test)
             try await Self.reportRun(of: rows)
             let account = test.home.account
             parts =
@@ -99,6 +100,10 @@ struct SideEffectScenario: Sendable {
         for request in refusals + rows.deletable.map({ rows.deletion(of: $0).with(["deletedBy": ""]) }) {
             try await check("a refused \(request.operationID) changes nothing", request, isRefused: true)
         }
+        for var request in [rows.creation(like: rows.project), rows.update(of: rows.job), rows.deletion(of: rows.job)] {
+            request.isOfReader = true
+            try await check("\(request.operationID) without its scope changes nothing", request, isRefused: true)
+        }
     }
 
     private mutating func checkChanges() async throws(Stop) {
@@ -113,6 +118,7 @@ struct SideEffectScenario: Sendable {
         try await check(
             "deleteProject changes only its row and its jobs", rows.deletion(of: rows.project),
             naming: [rows.project, rows.job, rows.localJob])
+        try await check("archiveCredential changes only its row", others.archiving, naming: [others.credential])
     }
 
     /// - Returns: The names of the items that have changed although the request does not name them.
@@ -120,7 +126,7 @@ struct SideEffectScenario: Sendable {
     private mutating func check(
         _ title: String, _ request: Request, isRefused: Bool = false, naming named: [RowID] = []
     ) async throws(Stop) -> [String] {
-        var changes: [String: String] = [:]
+        var changes: [AccountView.Change] = []
         try await test.check(title, request.operationID) {
             // A request without a response is a finding already, and may still have had its effect.
             let response = try? await rows.send(request)
@@ -131,9 +137,30 @@ struct SideEffectScenario: Sendable {
             }
             if before.isEmpty || view.isEmpty { throw test.skipped(because: SkipReason.unreadableAccount) }
             let excused = named.map(\.description) + unsteady
-            changes = view.changes(since: before).filter { !excused.contains($0.key) }
-            try test.expectNoChanges(changes, by: response.source)
+            changes = view.changes(since: before).filter { !excused.contains($0.item) }
+            if !changes.isEmpty, isAcceptedElsewhere(title) {
+                throw test.skipped(because: "the baseline accepts a side effect of this request in another check")
+            }
+            test.report(changes, by: response.source)
         }
-        return Array(changes.keys)
+        return changes.map(\.item)
+    }
+
+    /// A baseline from before this scenario lists such a fault under the narrower check that found it then.
+    private func isAcceptedElsewhere(_ title: String) -> Bool {
+        guard let baseline = test.options.baseline, !baseline.lists("\(test.scenario): \(title)") else { return false }
+        var narrower = [
+            "a refused createJobs": ["batches: as many jobs as before"],
+            "a refused updateAISettings": ["ai-settings: the choice as it was"],
+            "testInvokeExecutor": ["test-invoke: a test invocation stores no job"],
+        ]
+        for row in rows.deletable {
+            let refusals = ["a refused", "the data as it was"].map { "\(row.collection): \($0)" }
+            narrower["a refused update\(row.kind)"] = refusals
+            narrower["a refused delete\(row.kind)"] = ["\(row.collection): a refused request"]
+            narrower["update\(row.kind) changes"] = ["consistency: another row to stay unchanged"]
+            narrower["delete\(row.kind) changes"] = ["\(row.collection): deleting one"]
+        }
+        return narrower.contains { title.hasPrefix($0.key) && $0.value.contains(where: baseline.lists) }
     }
 }

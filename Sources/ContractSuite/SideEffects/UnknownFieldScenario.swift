@@ -32,8 +32,7 @@ enum UnknownFieldScenario {
         let worker: JSONObject = ["name": .string(rows.test.unique()), "command": "true", "createdBy": author]
         let others = [
             Request("registerLocalExecutor", "POST", "/local-executors", worker), rows.report(state: .scheduled),
-            rows.invocation,
-            Request("archiveCredential", "POST", "\(rows.credential.path)/archive", ["archivedBy": author]),
+            rows.invocation, rows.archiving,
         ]
         return [rows.executor, rows.credential, rows.job].map(rows.creation) + rows.deletable.map(rows.update) + others
             + rows.deletable.map(rows.deletion)

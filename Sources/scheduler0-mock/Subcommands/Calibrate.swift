@@ -61,12 +61,14 @@ struct Calibrate: ParsableCommand {
         if let file, isPartial, InputPaths.sources(of: file.path).contains("--check") {
             messages.write("kept \(file.path), because it has quirks that this run could not probe\n")
         } else if let file {
-            try file.write(Self.profileText(calibration))
+            try file.write(Self.profileText(calibration, expected))
             messages.write("wrote \(file.path); undecided quirks are left out and follow --profile server\n")
-        } else if path == "-", !Standard.output.write(Self.profileText(calibration)) {
+        } else if path == "-", !Standard.output.write(Self.profileText(calibration, expected)) {
             throw CommandFailure.cannotStart("--output: the profile could not be written to standard output")
         }
-        if let expected { try Self.compare(calibration, with: expected, messages) }
+        // The first calibration of a cured node reads nothing but that switch from `--check`.
+        guard let expected, path == nil || expected.guardsRestartedNode || expected.quirks.count > 1 else { return }
+        try Self.compare(calibration, with: expected, messages)
     }
 
     private func calibration(_ environment: Environment, _ expected: ProfileFile?) throws -> Calibration {
@@ -128,10 +130,12 @@ struct Calibrate: ParsableCommand {
         return file
     }
 
-    private static func profileText(_ calibration: Calibration) -> String {
+    private static func profileText(_ calibration: Calibration, _ expected: ProfileFile?) -> String {
         var settings: JSONObject = ["profile": "server"]
         if let level = calibration.apiLevel { settings.append("apiLevel", .string(level)) }
-        let quirks = decided(calibration).map { (key: $0.name, value: JSON.bool($0.isPresent)) }
+        var quirks = decided(calibration).map { (key: $0.name, value: JSON.bool($0.isPresent)) }
+        // No probe decides this switch, so the user's choice stays.
+        if expected?.guardsRestartedNode == false { quirks.append((Quirk.runningJobsAreRequeued.name, false)) }
         settings.append("quirks", .object(JSONObject(quirks)))
         let text = JSON.object(settings).prettyPrinted()
         return text.hasSuffix("\n") ? text : text + "\n"
