@@ -142,7 +142,7 @@ struct SecretFinder {
             return takeValue(from: field.end, name, in: text.setting(of: field))
         }
         guard field.hasEqualsSign, decodesValue, !text[start].isQuote else { return next }
-        let value = field.end..<text.skipping(from: field.end) { $0.beginsName || $0.isOne(of: "~*!'()") }
+        let value = field.end..<text.skipping(from: field.end) { $0.beginsName || $0.isOne(of: "~*!'()/") }
         if let decoded = decoded(value, .form) { reading(decoded) { $0.scan() } }
         return next
     }

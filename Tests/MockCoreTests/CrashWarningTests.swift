@@ -81,6 +81,14 @@ import WireJSON
         #expect(test.differences.contains("reports-crash-server"))
     }
 
+    @Test func theWarningReturnsWithASnapshot() throws {
+        let test = try reported(["spec": nil], state: 1, Self.next, under: .server)
+        #expect(test.control("PUT", "snapshots/a").status < 300)
+        test.call("DELETE", "/jobs/1", ["deletedBy": "t"])
+        #expect(test.control("POST", "snapshots/a/restore").status < 300)
+        #expect(test.differences == ["reports-crash-server"])
+    }
+
     @Test func theReportOfAPausedJobWarnsWhenItIsResumed() throws {
         let test = try reported(
             ["retryMax": 2, "status": "inactive"], state: 2, ["executionVersion": 1], under: .server)

@@ -34,6 +34,11 @@ import Testing
         ("every day December 28-31 at 8pm", "2026-12-31T20:00 2026-12-31T20:00"),
         ("every day from December 28 to December 31 at 8am", "2027-12-28T08:00 2027-12-31T08:00"),
         ("every day at 8pm from January 10 to January 5", "2027-01-10T20:00 2028-01-05T20:00"),
+        ("every day at 8pm starting April 1 until March 31", "2027-04-01T20:00 2028-03-31T20:00"),
+        ("every day at 8pm starting March 1 for 11 months", "2027-03-01T20:00 2028-01-31T20:00"),
+        ("every day at 8pm starting next September 1 until June 30", "2027-09-01T20:00 2028-06-30T20:00"),
+        ("every day at 8pm from April 1 to January 31", "2026-12-31T20:00 2027-01-31T20:00"),
+        ("every day at 8pm from March 15 through June", "2027-03-15T20:00 2027-06-30T20:00"),
     ])
     func theFirstAndTheLastRun(phrase: String, expected: String) throws { #expect(try runs(phrase) == expected) }
 

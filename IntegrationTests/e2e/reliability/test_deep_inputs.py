@@ -95,6 +95,13 @@ def test_deep_jobs_run_and_are_listed_logged_and_replayed(send, small, tmp_path,
 
 
 @each_shape
+def test_a_decoded_value(send, deep):
+    assert send("POST", "/api/v1/jobs", [{**JOB, "data": deep}]).ok and send("GET", "/api/v1/jobs/1").ok
+    for value in (DEEP, {"id": 1, "data": DEEP}):
+        assert send("POST", "/__admin/decoded", {"value": value}, deep).ok
+
+
+@each_shape
 def test_a_yaml_seed(small, tmp_path, deep):
     (tmp_path / "seed.yaml").write_text(f"extends: quickstart\njobs: [{{spec: '@daily', data: {deep}}}]")
     with Server(binary=small, seed_file=tmp_path / "seed.yaml") as server:

@@ -81,3 +81,23 @@ def test_an_advance_leaves_the_worker_time_to_delete_its_job(scheduler0_mock, pu
         pull(scheduler0_mock)
     assert api(scheduler0_mock, "DELETE", "/api/v1/jobs/1", {"deletedBy": "me"}).ok
     assert ("reports-crash-server" in differences(scheduler0_mock)) == stays
+
+
+@seeded(HOURLY)
+def test_failed_and_skipped_rows_are_named_and_requests_keep_their_order(scheduler0_mock):
+    pull(scheduler0_mock)
+    for fields in ({"uniqueId": ""}, {"state": 2}):
+        report(scheduler0_mock, **fields)
+    pull(scheduler0_mock)
+    text = scheduler0_mock.call("GET", "test/summary")["text"]
+    assert "which was skipped" in text and "a failure, most recently of job 1" in text
+    assert [line.split()[1] for line in text.splitlines() if line.startswith("  200")] == ["GET", "POST", "GET"]
+
+
+@seeded(HOURLY)
+def test_a_workers_job_can_be_paused_across_a_run(scheduler0_mock):
+    for status, hours in (("inactive", 2), ("active", 0)):
+        update = {"projectId": 123, "modifiedBy": "me", "status": status}
+        assert api(scheduler0_mock, "PUT", "/api/v1/jobs/1", update).ok
+        scheduler0_mock.advance(hours=hours, minutes=1)
+    assert differences(scheduler0_mock) == {}

@@ -117,6 +117,11 @@ HARMLESS = [
 ]
 
 
+def test_an_encoded_url_may_keep_its_slashes(scheduler0_mock, cli):
+    text = "https://a.example/?next=" + quote("https://b.example/?q=" + quote(f"password={MARK}"))
+    assert exported_data(scheduler0_mock, cli, [text])[text] == text.replace(MARK, "REMOVED")
+
+
 def test_export_removes_secrets_from_commands_and_code_and_nothing_else(scheduler0_mock, cli):
     expected = {text.replace("§", f"a:{MARK}"): text.replace("§", "REMOVED") for text in SPELLINGS}
     for marker in ("EOT", "-EOT", "'EOT'"):

@@ -1,6 +1,5 @@
 """More scenarios for record_runs.py: workers, bounded prompts and read-only fields. Each fails at its end."""
 
-import pytest
 from application import api
 from test_jobs import BY, HOOK, read_all
 from test_scenarios import DAILY, JOB, each_profile

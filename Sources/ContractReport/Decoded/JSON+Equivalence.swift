@@ -15,6 +15,7 @@ extension JSON {
         // Foundation reads it in the Julian calendar, two days earlier.
         case .string(let text): text.isEmpty || text.hasPrefix("0001-01-01") || text.hasPrefix("0000-12-")
         case .array(let rows): rows.isEmpty
+        case .object where CallStack.isLow: CallStack.extended { self.isUnset }
         case .object(let fields): fields.allSatisfy(\.value.isUnset)
         }
     }

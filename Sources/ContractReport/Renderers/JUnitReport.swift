@@ -115,6 +115,7 @@ package struct JUnitReport: Sendable {
         let words = ReportWords(report)
         let warnings = report.findings.filter { $0.severity == .warning }.flatMap { finding in
             finding.occurrences.map { "warning (\(PlainText.oneLine(finding.cause.id))): \($0.line)" }
+                + [finding.summary?.advice].compactMap { $0.map { "to do: \(PlainText.oneLine($0))" } }
         }
         let lines = [words.summary, words.coverage] + words.remarks + warnings
         return "    <system-out>\(MarkupText.escaped(lines.joined(separator: "\n")))</system-out>\n"

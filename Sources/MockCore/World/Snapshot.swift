@@ -28,5 +28,6 @@ struct Snapshot: Sendable {
         }
         try world.replaceContents(with: world.engine.store.sibling(holding: contents))
         world.scheduler0.quirkState = quirkState
+        StandingWarnings.restate(in: world.scheduler0)
     }
 }

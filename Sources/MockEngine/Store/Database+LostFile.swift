@@ -22,7 +22,7 @@ extension Database {
             DatabaseError(
                 code: sqlite3_refused_commit,
                 message: "\(path) was deleted, moved or replaced while the server was running, so no write can be "
-                    + "stored; restart the server")
+                    + "stored; save the data with GET /__admin/state, and then restart the server")
         }
     }
 

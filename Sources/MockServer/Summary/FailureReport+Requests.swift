@@ -6,8 +6,7 @@ extension FailureReport {
     /// Equal requests share the line of the last one. Refused ones are shown even if many others have followed.
     var lastRequests: [String] {
         if requests.isEmpty { return ["requests: none; a client reaches this world at \(facts.url)"] }
-        var groups = Groups<MaskedRequest>()
-        for request in requests.reversed() { groups.add(request, to: line(of: request) + request.errorText) }
+        let groups = newestFirst
         let latest = groups.all.prefix(Self.longList)
         // Among the earlier ones, refusals that differ only in numbers, such as IDs, are of one kind.
         var refused = Groups<MaskedRequest>()
@@ -20,6 +19,18 @@ extension FailureReport {
         let heading = groups.all.count > latest.count ? "requests, the last \(latest.count):" : "requests:"
         return section("earlier requests that were refused:", earlier) + [heading]
             + latest.reversed().flatMap { lines(of: $0.first, $0.count > 1 ? ", \($0.count) times" : "") }
+    }
+
+    /// Equal requests are counted together unless another write lies between them, which keeps the order of events.
+    private var newestFirst: Groups<MaskedRequest> {
+        var groups = Groups<MaskedRequest>()
+        var write = (line: "", number: 0)
+        for request in requests.reversed() {
+            let line = line(of: request)
+            if request.method != "GET", !request.isRefused, line != write.line { write = (line, write.number + 1) }
+            groups.add(request, to: "\(write.number)\(line)\(request.errorText)")
+        }
+        return groups
     }
 
     private func line(of request: MaskedRequest) -> String {

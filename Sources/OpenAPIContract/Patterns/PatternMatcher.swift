@@ -1,3 +1,5 @@
+import WireJSON
+
 /// Runs a compiled pattern as an NFA simulation, in which all alternatives advance together, one scalar at a time.
 struct PatternMatcher {
     private let instructions: UnsafeBufferPointer<PatternProgram.Instruction>
@@ -67,6 +69,9 @@ struct PatternMatcher {
     /// Whether the program, run from the instruction `start`, matches at `offset`. With `isSearching`, a match may also
     /// begin later.
     private mutating func run(from start: Int, at offset: Int, isBackward: Bool, isSearching: Bool) -> Bool {
+        if CallStack.isLow {
+            return CallStack.extended { run(from: start, at: offset, isBackward: isBackward, isSearching: isSearching) }
+        }
         var start = start
         var offset = offset
         if !isSearching, let isMatch = goStraight(from: &start, at: &offset, isBackward) { return isMatch }

@@ -42,17 +42,36 @@ extension Interpreter {
         guard let day = frame.start?.day, day.comesEveryYear else { return }
         let next = try asker.date(of: day, minute: nil)
         let previous = try MomentCalendar(now: asker.now - .days(365), zone: asker.zone).date(of: day, minute: nil)
-        // In February, "from March 1 to February 28" means the coming year.
-        guard previous < asker.today, next > asker.today.adding(months: 1) else { return }
+        guard previous < asker.today, next > asker.today.adding(months: 1), !startsNextTime else { return }
+        let isRecent = previous.adding(months: 6) > asker.today
         if let end = frame.end?.day {
-            guard try asker.date(of: end, minute: lastMinute) < next else { return }
+            // In March, "from June 1 to May 31" means the coming year, and "from September 1 to June 30" this one.
+            let last = try asker.date(of: end, minute: lastMinute)
+            guard last < (isRecent ? next : next.adding(months: -1)) else { return }
         } else {
-            guard let lasting = frame.lasting, frame.end == nil else { return }
+            guard isRecent, let lasting = frame.lasting, frame.end == nil else { return }
             let last = try asker.adding(lasting, to: previous).adding(days: -1)
             guard last >= asker.today, last < next.adding(months: -1) else { return }
             (frame.end, frame.lasting) = (BoundPoint(day: .on(last)), nil)
         }
         frame.start?.day = .on(previous)
+    }
+
+    /// "starting next September 1"
+    private var startsNextTime: Bool {
+        let reader = utterance.reader
+        return (0..<reader.count).contains {
+            reader.isWord($0, "from between starting beginning") && reader.word($0 + 1) == "next"
+        }
+    }
+
+    /// Ends "from March 15 through June" on the month's last day.
+    mutating func includeLastMonth() {
+        let reader = utterance.reader
+        guard case .inNamedMonth(.day(1), let month, let year)? = frame.end?.day,
+            (0..<reader.count).contains(where: { reader.word($0) == "through" && reader.month($0 + 1) == month })
+        else { return }
+        frame.end?.day = .inNamedMonth(.fromEnd(0), month: month, year: year)
     }
 }
 

@@ -69,14 +69,13 @@ struct DifferenceList: ParsableCommand {
 
         ## When a warning is withdrawn
 
-        `runs-after-end-date` and `reports-crash-server` leave the summary and strict mode only if the client deletes or
-        pauses that job itself in time: before the late run (when an endDate on a run also helps), or within a minute of
-        the report and before feature 3 is added. Deleting the project withdraws nothing, and resuming the job brings
-        the warning back.
+        `runs-after-end-date` and `reports-crash-server` leave the summary and strict mode only if a request deletes or
+        pauses that job itself in time: before the late run, or within a minute of the report and before feature 3 is
+        added. Deleting the project withdraws nothing, and resuming the job brings the warning back.
 
-        On a ticking clock, that minute is a real one. After a report during an advance, the worker has until its second
-        pull. A snapshot remembers reports; a restart or a loaded state does not. The header and the log keep every
-        warning.
+        Until a job ends, moving its endDate onto a run also prevents the late run. On a ticking clock, the minute is a
+        real one. After a report during an advance, the worker has until its second pull. A snapshot remembers all this;
+        after a restart or a loaded state, no earlier warning goes or returns. The header and the log keep every warning.
 
         ## Evidence
 

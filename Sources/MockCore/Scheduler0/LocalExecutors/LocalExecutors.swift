@@ -99,8 +99,10 @@ enum LocalExecutors {
             throw Problem.wrongType(found: json.goKind, goType: "[]models.LocalExecutionReport", field: "")
         }
         let executor = try find(request)
-        let reports = try elements.enumerated()
-            .map { try LocalExecutionReport($0.element, at: "/\($0.offset)", request.api) }.filter(\.isComplete)
+        let rows = try elements.enumerated()
+            .map { try LocalExecutionReport($0.element, at: "/\($0.offset)", request.api) }
+        request.api.workerNotices.note(rows, from: executor.id)
+        let reports = rows.filter(\.isComplete)
         for report in reports {
             try log(report, request)
             try apply(report, from: executor.id, request)

@@ -27,14 +27,13 @@ struct JobOutlook {
         }
         if try QuotaStops(api: api, db: db).contains(job: job.id) { return "quota" }
         if job.status == .inactive { return "inactive" }
+        // A local executor's one-time job is unplanned between its time and its report.
+        let isHandedOver = try schedule?.dueAt == nil && job.spec.isEmpty && planner.isLocal(executor: job.executorID)
+        if isHandedOver, !api.options.usesOldRule(.workersReportsUnnoticed) { return Self.awaitsReport }
         if let executor = job.executorID, try isWithoutLease(executor) { return "no_lease" }
         guard schedule?.dueAt == nil else { return nil }
         // A recurring job that is active and has dates left is unplanned only if it left the queue while it was paused.
-        // A local executor's one-time job is also unplanned between its time and its report.
-        guard try job.spec.isEmpty && planner.isLocal(executor: job.executorID) else {
-            return Quirk.idleJobsStayIdle.name
-        }
-        return api.options.usesOldRule(.workersReportsUnnoticed) ? "ended" : Self.awaitsReport
+        return isHandedOver ? "ended" : Quirk.idleJobsStayIdle.name
     }
 
     /// A one-time job whose run has failed for want of a lease stays in the pull until it is reported.

@@ -67,7 +67,7 @@ struct Planner {
     }
 
     /// Whether an active job without a queued run stays as it is.
-    private func staysIdle(_ job: StoredJob, _ old: Schedules.Entry, next: Instant?) -> Bool {
+    private func staysIdle(_ job: StoredJob, _ old: Schedules.Entry, next: Instant?) throws -> Bool {
         guard let next else {
             guard api.hasObservedRules, !timetable(of: job).isImpossible else { return false }
             if !api.quirks.contains(.idleJobsStayIdle), lateRun(of: job) != nil { return false }
@@ -80,6 +80,8 @@ struct Planner {
         {
             return false
         }
+        // A worker runs the active jobs of its pull, whatever the real server's queue has.
+        if try isLocal(executor: job.executorID) { return api.markTriggered(.idleJobsStayIdle) }
         let message = "the real server does not run the job again: it left the queue while it was inactive"
         return api.isOnElseReport(.idleJobsStayIdle, message)
     }

@@ -32,6 +32,14 @@ struct StandingWarnings {
         }
     }
 
+    /// Warns again of what a snapshot has brought back.
+    static func restate(in api: Scheduler0) {
+        for (quirk, warnings) in api.quirkState.warnedJobs.sorted(by: { $0.key.name < $1.key.name })
+        where !api.differences.entries.contains(where: { $0.difference.name == quirk.name }) {
+            if let newest = warnings.max(by: { $0.key < $1.key }) { api.warn(quirk, newest.value.sentence) }
+        }
+    }
+
     private func isInTime(_ warning: Warning) throws -> Bool {
         try api.engine.clock.now < warning.deadline
             || warning.pullLimit.map { try Leases.pulls(of: $0.executor, db) < $0.pulls } ?? false

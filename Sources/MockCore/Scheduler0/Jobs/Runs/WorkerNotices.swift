@@ -1,6 +1,7 @@
 import CivilTime
 
-/// Records the runs that a worker missed or did not report in time, for the report of a failed test.
+/// Records the runs that a worker missed or did not report in time, and its failed or skipped rows,
+/// for the report of a failed test.
 struct WorkerNotices {
     /// For each executor, the interval covered by advances without `waitForWorkers` in which its runs fell due while it
     /// held no lease.
@@ -9,6 +10,17 @@ struct WorkerNotices {
     private var timeouts: [Int64: String] = [:]
     /// The executors that an advance stopped waiting for, because they timed out or it was cut short.
     var abandoned: Set<Int64> = []
+
+    /// For each executor, the job of the last failure that it has reported.
+    private var failures: [Int64: Int64] = [:]
+    private var hasSkippedRows: Set<Int64> = []
+
+    mutating func note(_ rows: [LocalExecutionReport], from executor: Int64) {
+        if !rows.allSatisfy(\.isComplete) { hasSkippedRows.insert(executor) }
+        if let row = rows.last(where: { $0.isComplete && $0.state == Outcome.failure.rawValue }) {
+            failures[executor] = row.jobID
+        }
+    }
 
     mutating func noteMissedRun(of executor: Int64, during advance: Advance?) {
         guard let advance, !advance.waitsForWorkers else { return }
@@ -47,6 +59,12 @@ struct WorkerNotices {
         let cutShort = abandoned.subtracting(timeouts.keys).sorted().map {
             "an advance was cut short while it waited for a report of local executor \($0)"
         }
-        return advice + cutShort + timeouts.sorted { $0.key < $1.key }.map(\.value)
+        let skipped = hasSkippedRows.sorted().map {
+            "local executor \($0) reported a row without a jobId or a uniqueId, which was skipped"
+        }
+        let failed = failures.sorted(by: <).map {
+            "local executor \($0) reported a failure, most recently of job \($1)"
+        }
+        return advice + cutShort + timeouts.sorted { $0.key < $1.key }.map(\.value) + skipped + failed
     }
 }
