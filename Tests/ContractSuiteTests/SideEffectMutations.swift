@@ -49,10 +49,10 @@ enum SideEffectMutations {
         rows += (kinds.map { "get\($0)" } + ["pullLocalExecutorJobs", "testInvokeExecutor"]).map {
             ($0, 200, "\($0) changes nothing")
         }
-        rows += ["createProject", "updateJob", "deleteJob"].map { ($0, 403, "\($0) without its scope changes nothing") }
         for kind in kinds {
             for operation in [kind == "Job" ? "createJobs" : "create\(kind)", "update\(kind)", "delete\(kind)"] {
                 rows.append((operation, 400, "a refused \(operation) changes nothing"))
+                rows.append((operation, 403, "\(operation) without its scope changes nothing"))
             }
             rows.append(("update\(kind)", 200, "update\(kind) changes only its row"))
             if kind != "Project" { rows.append(("delete\(kind)", 204, "delete\(kind) changes only its row")) }
@@ -100,7 +100,7 @@ enum SideEffectMutations {
         Mutation(
             "a \(status) of \(operation) uses quota", sees: scenario, of: [operation, "getAIUsage"],
             after("POST", status) { json, times in json.edit("/data/prompt/used") { .int(($0.intValue ?? 0) + times) } }
-        ).that(.fails("\(title), at no cost"))
+        ).that(.fails("a refusal costs nothing (\(title))"))
     }
 
     private static let unknownFields: [Mutation] =

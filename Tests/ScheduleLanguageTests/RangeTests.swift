@@ -38,6 +38,12 @@ import Testing
         ("every day at 8pm starting March 1 for 11 months", "2027-03-01T20:00 2028-01-31T20:00"),
         ("every day at 8pm starting next September 1 until June 30", "2027-09-01T20:00 2028-06-30T20:00"),
         ("every day at 8pm from April 1 to January 31", "2026-12-31T20:00 2027-01-31T20:00"),
+        ("every day at 8pm starting September 1 until June 30", "2027-09-01T20:00 2028-06-30T20:00"),
+        ("every day at 8pm starting August 1 for 6 months", "2027-08-01T20:00 2028-01-31T20:00"),
+        ("every day at 8pm from September 1 until next June 30", "2027-09-01T20:00 2028-06-30T20:00"),
+        ("every day at 8pm from April 1 through 2028", "2027-04-01T20:00 2028-12-31T20:00"),
+        ("every day at 8pm through next month", "2026-12-31T20:00 2027-01-31T20:00"),
+        ("every day at 8pm through next week", "2026-12-31T20:00 2027-01-10T20:00"),
         ("every day at 8pm from March 15 through June", "2027-03-15T20:00 2027-06-30T20:00"),
     ])
     func theFirstAndTheLastRun(phrase: String, expected: String) throws { #expect(try runs(phrase) == expected) }

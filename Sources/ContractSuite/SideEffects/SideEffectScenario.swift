@@ -100,7 +100,8 @@ struct SideEffectScenario: Sendable {
         for request in refusals + rows.deletable.map({ rows.deletion(of: $0).with(["deletedBy": ""]) }) {
             try await check("a refused \(request.operationID) changes nothing", request, isRefused: true)
         }
-        for var request in [rows.creation(like: rows.project), rows.update(of: rows.job), rows.deletion(of: rows.job)] {
+        let kinds = [rows.job, rows.executor, rows.credential, rows.project]
+        for var request in kinds.map(rows.creation) + kinds.map(rows.update) + kinds.map(rows.deletion) {
             request.isOfReader = true
             try await check("\(request.operationID) without its scope changes nothing", request, isRefused: true)
         }
@@ -138,7 +139,9 @@ struct SideEffectScenario: Sendable {
             if before.isEmpty || view.isEmpty { throw test.skipped(because: SkipReason.unreadableAccount) }
             let excused = named.map(\.description) + unsteady
             changes = view.changes(since: before).filter { !excused.contains($0.item) }
-            if !changes.isEmpty, isAcceptedElsewhere(title) {
+            // The narrower check of a refused update or deletion reads only the row that it names.
+            let isWider = isRefused && request.method != "POST" && Set(changes.map(\.item)).count > 1
+            if !changes.isEmpty, !isWider, isAcceptedElsewhere(title) {
                 throw test.skipped(because: "the baseline accepts a side effect of this request in another check")
             }
             test.report(changes, by: response.source)

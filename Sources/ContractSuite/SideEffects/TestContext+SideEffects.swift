@@ -21,15 +21,17 @@ extension TestContext {
         let parts = AccountView.aiCounters(of: account) + rows.map(AccountView.Part.list)
         var before = await AccountView(parts, of: account, self)
         try await check(title, operationID, body)
-        try await check("\(title), at no cost", operationID) {
-            // A change can be the late effect of an earlier prompt, so it counts only if the refusal repeats it twice.
+        try await check("a refusal costs nothing (\(title))", operationID) {
+            // A counter can show an earlier prompt late, so its change counts only if the refusal repeats it twice.
             for repeats in 0...2 {
                 let request = recorder.last
                 guard request?.exchange.status ?? 0 >= 400 else { throw skipped(because: SkipReason.notRefused) }
                 let after = await AccountView(parts, of: account, self)
                 if before.isEmpty || after.isEmpty { throw skipped(because: SkipReason.unreadableAccount) }
                 let changes = after.changes(since: before)
-                if changes.isEmpty || repeats == 2 { return report(changes, by: request) }
+                if changes.isEmpty || changes.contains(where: { $0.aspect == "new" }) || repeats == 2 {
+                    return report(changes, by: request)
+                }
                 try await Task.sleep(for: .milliseconds(500))
                 before = await AccountView(parts, of: account, self)
                 try? await body()

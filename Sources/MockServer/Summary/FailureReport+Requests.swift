@@ -6,7 +6,9 @@ extension FailureReport {
     /// Equal requests share the line of the last one. Refused ones are shown even if many others have followed.
     var lastRequests: [String] {
         if requests.isEmpty { return ["requests: none; a client reaches this world at \(facts.url)"] }
-        let groups = newestFirst
+        var groups = newestFirst { _ in true }
+        // A worker's pulls and reports alternate, so in a long list only another write parts two equal requests.
+        if groups.all.count > Self.longList { groups = newestFirst { $0.method != "GET" && !$0.isRefused } }
         let latest = groups.all.prefix(Self.longList)
         // Among the earlier ones, refusals that differ only in numbers, such as IDs, are of one kind.
         var refused = Groups<MaskedRequest>()
@@ -21,14 +23,14 @@ extension FailureReport {
             + latest.reversed().flatMap { lines(of: $0.first, $0.count > 1 ? ", \($0.count) times" : "") }
     }
 
-    /// Equal requests are counted together unless another write lies between them, which keeps the order of events.
-    private var newestFirst: Groups<MaskedRequest> {
+    /// Counts equal requests together, unless a different one that is a boundary lies between them.
+    private func newestFirst(isBoundary: (MaskedRequest) -> Bool) -> Groups<MaskedRequest> {
         var groups = Groups<MaskedRequest>()
-        var write = (line: "", number: 0)
+        var boundary = (key: "", number: 0)
         for request in requests.reversed() {
-            let line = line(of: request)
-            if request.method != "GET", !request.isRefused, line != write.line { write = (line, write.number + 1) }
-            groups.add(request, to: "\(write.number)\(line)\(request.errorText)")
+            let key = line(of: request) + request.errorText
+            if isBoundary(request), key != boundary.key { boundary = (key, boundary.number + 1) }
+            groups.add(request, to: "\(boundary.number)\(key)")
         }
         return groups
     }

@@ -6,7 +6,7 @@ extension Interpreter {
         moveBoundClock()
         let minutes = try minutesOfDay()
         if relatesBounds {
-            includeLastMonth()
+            includeLastPeriod()
             try dateEndFromStart()
             try extendOvernightWindow()
             try joinBegunRange(lastMinute: minutes.minutes.max())

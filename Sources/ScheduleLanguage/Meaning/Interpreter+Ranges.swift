@@ -42,8 +42,10 @@ extension Interpreter {
         guard let day = frame.start?.day, day.comesEveryYear else { return }
         let next = try asker.date(of: day, minute: nil)
         let previous = try MomentCalendar(now: asker.now - .days(365), zone: asker.zone).date(of: day, minute: nil)
-        guard previous < asker.today, next > asker.today.adding(months: 1), !startsNextTime else { return }
-        let isRecent = previous.adding(months: 6) > asker.today
+        guard previous < asker.today, next > asker.today.adding(months: 1), !namesComingYear else { return }
+        let isRecent = previous.adding(months: 2) > asker.today
+        // "starting" looks ahead, unless that day has only just passed.
+        guard isRecent || !utterance.reader.mentions("starting beginning commencing effective") else { return }
         if let end = frame.end?.day {
             // In March, "from June 1 to May 31" means the coming year, and "from September 1 to June 30" this one.
             let last = try asker.date(of: end, minute: lastMinute)
@@ -57,21 +59,25 @@ extension Interpreter {
         frame.start?.day = .on(previous)
     }
 
-    /// "starting next September 1"
-    private var startsNextTime: Bool {
+    /// "from next September 1", "from this September 1", "until next June 30"
+    private var namesComingYear: Bool {
         let reader = utterance.reader
-        return (0..<reader.count).contains {
-            reader.isWord($0, "from between starting beginning") && reader.word($0 + 1) == "next"
-        }
+        return (0..<reader.count).contains { reader.isWord($0, "next this coming") && reader.month($0 + 1) != nil }
     }
 
-    /// Ends "from March 15 through June" on the month's last day.
-    mutating func includeLastMonth() {
+    /// Ends "from March 15 through June" and "through next week" on the last day of that period.
+    mutating func includeLastPeriod() {
         let reader = utterance.reader
-        guard case .inNamedMonth(.day(1), let month, let year)? = frame.end?.day,
-            (0..<reader.count).contains(where: { reader.word($0) == "through" && reader.month($0 + 1) == month })
-        else { return }
-        frame.end?.day = .inNamedMonth(.fromEnd(0), month: month, year: year)
+        guard let through = (0..<reader.count).last(where: { reader.word($0) == "through" }) else { return }
+        switch frame.end?.day {
+        case .inNamedMonth(.day(1), let month, let year)? where reader.month(through + 1) == month:
+            frame.end?.day = .inNamedMonth(.fromEnd(0), month: month, year: year)
+        case .inNamedMonth(.day(1), 1, let year?)? where reader.isYear(through + 1):
+            frame.end?.day = .inNamedMonth(.fromEnd(0), month: 12, year: year)
+        case .startOf(let unit, let ahead)? where reader.word(through + 1) == "next":
+            frame.end?.day = unit == .week ? .inWeek(weekday: 0, ahead: ahead) : .endOf(unit, ahead: ahead)
+        default: break
+        }
     }
 }
 
