@@ -88,8 +88,17 @@ def test_the_user_can_go_on_anyway(cluster, tmp_path, profile, warns):
     assert (result.returncode, "could end the node" in result.stdout) == (0, warns), result.stdout + result.stderr
 
 
-@pytest.mark.parametrize("path", ["/cluster/dump/job-queues", "/jobs"])
-@pytest.mark.parametrize("failures, message", [(1, "another client"), (2, "could not be measured")])
+@pytest.mark.parametrize(
+    "path, failures, message",
+    [
+        ("/jobs", 1, "another client"),
+        ("/jobs", 2, "could not be measured"),
+        # The wait reads this dump first, and then the measurement.
+        ("/cluster/dump/job-queues", 1, "another client"),
+        ("/cluster/dump/job-queues", 2, "may not be quiet"),
+        ("/cluster/dump/job-queues", 4, "could not be measured"),
+    ],
+)
 def test_a_measurement_that_fails_is_repeated_and_then_reported(cluster, path, failures, message):
     node, errors = in_use(RestartedNode(node_2026(cluster), lead=30)), [envelope(500, "busy")] * failures
     result, _ = through(

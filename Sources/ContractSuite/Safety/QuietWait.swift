@@ -18,7 +18,7 @@ struct QuietWait {
     private var newestRow: Instant?
     /// The server's time.
     private var now: Instant
-    private var unreadableDumps: Set<String> = []
+    private var unreadablePaths: Set<String> = []
 
     /// Call this before the run's first write.
     static func run(as admin: Scheduler0, _ session: Session) async throws(CouldNotRun) {
@@ -77,28 +77,34 @@ struct QuietWait {
             row[id]?.intValue.flatMap { id in row[date]?.instant.map { (id, $0) } }
         }
         if read.count == rows?.count { return read }
-        if unreadableDumps.insert(name).inserted {
-            recorder.warn("/cluster/dump/\(name) could not be read, so the restarted node may not be quiet", options)
-        }
+        warnOnce(unreadable: "dump/\(name)")
         return read.isEmpty ? nil : read
+    }
+
+    private mutating func warnOnce(unreadable path: String) {
+        guard unreadablePaths.insert(path).inserted else { return }
+        recorder.warn("/cluster/\(path) could not be read, so a restarted node may not be quiet", options)
     }
 
     /// Tries twice. It returns nil if the response is no list, and throws if there is none.
     private mutating func list(_ path: String) async throws(CouldNotRun) -> [JSON]? {
         let request = TransportRequest(
             method: "GET", url: "\(admin.baseURL)/api/v1/cluster/\(path)", headers: RawCaller.client(admin).headers)
-        var hasResponded = false
+        var status: Int?
         for _ in 1...2 {
             let response = try? await RawResponse(recorder.unrecorded(request, timeout: options.timeout))
             if Task.isCancelled { throw CouldNotRun("interrupted") }
             guard let response, recorder.end == nil else { continue }
-            hasResponded = true
+            status = response.status
             guard response.status == 200, let data = response.json?["data"] else { continue }
             now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
             return data.isNull ? [] : data.arrayValue
         }
-        if hasResponded { return nil }
-        throw CouldNotRun("\(admin.baseURL): \(recorder.end ?? Pace.silence) during the wait. Nothing was written")
+        guard let status else {
+            throw CouldNotRun("\(admin.baseURL): \(recorder.end ?? Pace.silence) during the wait. Nothing was written")
+        }
+        if status >= 500 { warnOnce(unreadable: path) }
+        return nil
     }
 }
 

@@ -31,9 +31,10 @@ extension Reader {
         if isBefore || isWord(next, "past after"), let end = pastTheHour(next + 1) { return (minutes, end) }
         // "at 0 and 30 minutes every hour"
         if hasUnit, isIntroduced, isWord(next, "every each of"), let end = pastTheHour(next) { return (minutes, end) }
-        // "every hour at 10 and 40 minutes", "hourly at 10 and 40"
+        // "every hour at 10 and 40 minutes", "hourly at 10 and 40", but not "every hour on 25 May"
         if isWord(isMark(start - 1, ",") ? start - 2 : start - 1, "hour hours hourly"), isWord(start, "at on"),
-            !isBefore, word(next) != "past", hasUnit || minutes.contains(where: { $0 > 24 && $0 < 60 })
+            !isBefore, word(next) != "past", word(start) == "at" || month(skipping(next, "of")) == nil,
+            hasUnit || minutes.contains(where: { $0 > 24 && $0 < 60 })
         {
             return (minutes, next)
         }

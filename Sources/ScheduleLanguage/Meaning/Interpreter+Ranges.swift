@@ -50,6 +50,8 @@ extension Interpreter {
             // In March, "from June 1 to May 31" means the coming year, and "from September 1 to June 30" this one.
             let last = try asker.date(of: end, minute: lastMinute)
             guard last < (isRecent ? next : next.adding(months: -1)) else { return }
+            // In its last month, a long season means the coming one: "from November 1 to March 31".
+            guard isRecent || last >= asker.today.adding(months: 1) else { return }
         } else {
             guard isRecent, let lasting = frame.lasting, frame.end == nil else { return }
             let last = try asker.adding(lasting, to: previous).adding(days: -1)
