@@ -40,6 +40,8 @@ import Testing
         ("every day at 8pm from April 1 to January 31", "2026-12-31T20:00 2027-01-31T20:00"),
         ("every day at 8pm from September 1 to January 15", "2027-09-01T20:00 2028-01-15T20:00"),
         ("every hour on 25 May", "2027-05-25T00:00 2027-05-25T23:00"),
+        ("every hour on the 25 of May", "2027-05-25T00:00 2027-05-25T23:00"),
+        ("every hour on 15 and 30 March through June", "2027-03-01T00:15 never"),
         ("every 6 hours on 25 October every year", "2027-10-25T00:00 never"),
         ("every day at 8pm starting September 1 until June 30", "2027-09-01T20:00 2028-06-30T20:00"),
         ("every day at 8pm starting August 1 for 6 months", "2027-08-01T20:00 2028-01-31T20:00"),

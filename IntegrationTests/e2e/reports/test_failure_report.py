@@ -160,3 +160,10 @@ def test_an_account_without_tokens_is_told_so(scheduler0_mock, path):
     status, body = send(scheduler0_mock, "POST", f"/api/v1/{path}", {**JOB, "prompt": "Remind me every day at 9am"})
     assert (status, "token" in body) == (402, False)
     assert "account 123 has 0 tokens" in report(scheduler0_mock)
+
+
+def test_a_list_of_requests_that_is_not_in_order_says_so(scheduler0_mock):
+    for pairs in range(1, 6):
+        send(scheduler0_mock, "POST", "/api/v1/jobs", [JOB])
+        send(scheduler0_mock, "GET", "/api/v1/jobs")
+        assert ("counted at the last of them" in report(scheduler0_mock)) == (pairs == 5)

@@ -7,6 +7,7 @@ extension FailureReport {
     var lastRequests: [String] {
         if requests.isEmpty { return ["requests: none; a client reaches this world at \(facts.url)"] }
         var groups = newestFirst { _ in true }
+        let countInOrder = groups.all.count
         // A worker's pulls and reports alternate, so in a long list only another write parts two equal requests.
         if groups.all.count > Self.longList { groups = newestFirst { $0.method != "GET" && !$0.isRefused } }
         let latest = groups.all.prefix(Self.longList)
@@ -19,7 +20,8 @@ extension FailureReport {
             lines(of: $0.first, $0.count > 1 ? ", and \($0.count - 1) like it" : "")
         }
         let heading = groups.all.count > latest.count ? "requests, the last \(latest.count):" : "requests:"
-        return section("earlier requests that were refused:", earlier) + [heading]
+        let note = groups.all.count < countInOrder ? ["  (repeated requests are counted at the last of them)"] : []
+        return section("earlier requests that were refused:", earlier) + [heading] + note
             + latest.reversed().flatMap { lines(of: $0.first, $0.count > 1 ? ", \($0.count) times" : "") }
     }
 

@@ -33,7 +33,7 @@ extension Reader {
         if hasUnit, isIntroduced, isWord(next, "every each of"), let end = pastTheHour(next) { return (minutes, end) }
         // "every hour at 10 and 40 minutes", "hourly at 10 and 40", but not "every hour on 25 May"
         if isWord(isMark(start - 1, ",") ? start - 2 : start - 1, "hour hours hourly"), isWord(start, "at on"),
-            !isBefore, word(next) != "past", word(start) == "at" || month(skipping(next, "of")) == nil,
+            !isBefore, word(next) != "past", word(start) == "at" || !endsDate(next),
             hasUnit || minutes.contains(where: { $0 > 24 && $0 < 60 })
         {
             return (minutes, next)
@@ -42,6 +42,13 @@ extension Reader {
         let isExpected =
             isListed || word(start) == "at" || hasUnit && (isMark(start - 1, ",") || word(start - 1) == "hourly")
         return isExpected && isWord(next, "past to") && endsHourless(next + 1) ? (minutes, next + 1) : nil
+    }
+
+    /// Whether a month follows, as in "on 25 May", that starts no range such as "May through June".
+    private func endsDate(_ index: Int) -> Bool {
+        let place = skipping(index, "of")
+        let isRange = (isWord(place + 1, "through to") || isMark(place + 1, "-")) && month(place + 2) != nil
+        return month(place) != nil && !isRange
     }
 
     /// Whether nothing follows that could be the hour, as in "hourly at quarter to".
@@ -82,7 +89,7 @@ extension Reader {
         }
         // "every hour on the half", "hourly on the 15"
         if word(index) == "the", isWord(index - 2, "hour hours hourly"), endsPhrase(index + 2),
-            let minute = word(index + 1) == "half" ? 30 : number(index + 1), minute < 60
+            let minute = word(index + 1) == "half" ? 30 : number(index + 1), minute < 60, !endsDate(index + 2)
         {
             return ([minute], index + 2)
         }
