@@ -4,9 +4,11 @@ import Testing
 
 /// A start and an end that depend on each other, asked for on Thursday, 31 December 2026 at 10:00.
 @Suite struct RangeTests {
-    private func runs(_ phrase: String) throws -> String {
+    private func runs(_ phrase: String, isOldRecording: Bool = false) throws -> String {
         let now = try #require(Instant(rfc3339: "2026-12-31T10:00:00Z"))
-        switch schedule(ScheduleRequest(prompt: "Remind me to stretch \(phrase)", now: now)) {
+        var request = ScheduleRequest(prompt: "Remind me to stretch \(phrase)", now: now)
+        request.relatesBounds = !isOldRecording
+        switch schedule(request) {
         case .refused(let refusal): return refusal.reason
         case .jobs(let jobs):
             return jobs.flatMap { [$0.nextRunAt, $0.endDate] }.map { $0?.prefix(16) ?? "never" }.joined(separator: " ")
@@ -26,6 +28,19 @@ import Testing
         ("every hour starting at 8pm until 2am tomorrow", "ambiguous_end"),
         ("every hour between 9am and 5pm until 3pm", "two_bounds"),
         ("every day at 9am until Friday, until January 9", "two_bounds"),
+        ("every day at 8pm before June", "ambiguous_end"),
+        ("every day at 8pm, ending before June 2027", "ambiguous_end"),
+        ("every day at 8pm before the summer", "ambiguous_end"),
+        ("every day at 8pm before June arrives", "2026-12-31T20:00 never"),
+        ("every day at 8pm before June 1", "2026-12-31T20:00 2027-05-31T20:00"),
+        ("every hour on Friday nights from 10pm until 2am", "ambiguous_end"),
+        ("every hour on weeknights from 10pm to 2am", "ambiguous_end"),
+        ("every hour on Friday nights from 8pm to 11pm", "2027-01-01T20:00 never"),
+        (
+            "every hour on Fridays from 10pm to 11pm and every hour on Saturdays from 12am to 2am",
+            "2027-01-01T22:00 never 2027-01-02T00:00 never"
+        ),
+        ("every day at 8pm starting June 1, 12 times", "2027-06-01T20:00 2027-06-12T20:00"),
         ("on New Year's Eve at midnight", "2027-01-01T00:00 2027-01-01T00:00"),
         ("on Thursday night at 1am", "2027-01-01T01:00 2027-01-01T01:00"),
         ("on New Year's Eve at 8am", "2027-12-31T08:00 2027-12-31T08:00"),
@@ -52,6 +67,17 @@ import Testing
         ("every day at 8pm from March 15 through June", "2027-03-15T20:00 2027-06-30T20:00"),
     ])
     func theFirstAndTheLastRun(phrase: String, expected: String) throws { #expect(try runs(phrase) == expected) }
+
+    /// The expected values are those that version 0.7.0 printed.
+    @Test(arguments: [
+        ("every day at 8pm before June", "2026-12-31T20:00 never"),
+        ("every hour on Friday nights from 10pm until 2am", "2027-01-01T00:00 never"),
+        ("every day starting June 1, 12 times", "2027-06-01T13:00 2027-06-12T13:00"),
+        ("every hour on 25 May", "2026-12-31T10:25 never"),
+    ])
+    func anOldRecordingKeepsItsResult(phrase: String, expected: String) throws {
+        #expect(try runs(phrase, isOldRecording: true) == expected)
+    }
 
     @Test(arguments: [
         ("0 0 1 1 *", "at 00:00 on 1 January every year"),

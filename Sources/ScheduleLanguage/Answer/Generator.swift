@@ -8,7 +8,7 @@ public func schedule(_ request: ScheduleRequest) -> ScheduleAnswer {
         return .refused(
             .reject("prompt_too_long", "A prompt has at most \(ScheduleRequest.maximumPromptBytes) bytes."))
     }
-    return schedule(request, ReadPrompt(request.prompt, today: request.today))
+    return schedule(request, ReadPrompt(request))
 }
 
 func schedule(_ request: ScheduleRequest, _ prompt: ReadPrompt) -> ScheduleAnswer {

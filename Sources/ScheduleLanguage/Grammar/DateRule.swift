@@ -69,6 +69,8 @@ extension Reader {
         while let separated = listSeparator(next), meridiem(self.numbers(separated).next) == nil {
             let place = skipping(separated, "the")
             guard let day = dayOfMonth(place), !isWord(place + 1, "of"), self.month(place + 1) == nil else { break }
+            // "starting June 1, 12 times"
+            if word(place + 1) == "times", !misreadsDates { break }
             numbers.append(day)
             next = place + 1
         }

@@ -48,7 +48,7 @@ extension Reader {
     private func endsDate(_ index: Int) -> Bool {
         let place = skipping(index, "of")
         let isRange = (isWord(place + 1, "through to") || isMark(place + 1, "-")) && month(place + 2) != nil
-        return month(place) != nil && !isRange
+        return month(place) != nil && !isRange && !misreadsDates
     }
 
     /// Whether nothing follows that could be the hour, as in "hourly at quarter to".

@@ -10,13 +10,17 @@ final class ReadPrompt {
     /// What sort of sentence it is.
     private(set) lazy var reason = ClassificationReason.of(reader, fragments)
 
-    init(_ text: String, today: CivilDate? = nil) {
+    convenience init(_ request: ScheduleRequest) {
+        self.init(request.prompt, today: request.today, misreadsDates: !request.relatesBounds)
+    }
+
+    init(_ text: String, today: CivilDate? = nil, misreadsDates: Bool = false) {
         var tokens = Tokenizer.tokens(of: text)
-        written = Reader(tokens: tokens)
+        written = Reader(tokens: tokens, misreadsDates: misreadsDates)
         let found = Parser.fragments(written)
         let task = TaskPhrases(reader: written, fragments: found, today: today)
         for index in task.ranges.joined() { (tokens[index].kind, tokens[index].text) = (.opaque, "") }
-        reader = task.ranges.isEmpty ? written : Reader(tokens: tokens)
+        reader = task.ranges.isEmpty ? written : Reader(tokens: tokens, misreadsDates: misreadsDates)
         fragments =
             Background(reader: reader, fragments: task.ranges.isEmpty ? found : Parser.fragments(reader)).settled
         question = task.question

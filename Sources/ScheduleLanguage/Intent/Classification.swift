@@ -21,7 +21,7 @@ public func classify(_ text: String) -> Classification {
 
 /// Classifies a prompt and, if it is allowed, schedules it, as the real service does. The prompt is parsed only once.
 public func classifyAndSchedule(_ request: ScheduleRequest) -> (Classification, ScheduleAnswer?) {
-    let prompt = ReadPrompt(request.prompt, today: request.today)
+    let prompt = ReadPrompt(request)
     let classification = Classification(text: request.prompt, reason: prompt.reason)
     return (classification, classification.decision == .allow ? schedule(request, prompt) : nil)
 }

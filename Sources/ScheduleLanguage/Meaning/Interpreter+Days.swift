@@ -6,6 +6,8 @@ extension Interpreter {
         moveBoundClock()
         let minutes = try minutesOfDay()
         if relatesBounds {
+            try checkUnreadEnd()
+            try checkNightsOfWeekdays()
             includeLastPeriod()
             try dateEndFromStart()
             try extendOvernightWindow()

@@ -10,6 +10,38 @@ extension Interpreter {
         if window.to.map({ $0.minuteOfDay % 720 }) != end.minuteOfDay % 720 { throw .twoBounds }
     }
 
+    /// "every day at 9am *before June*": the parser leaves this to the task, as it does "before everybody leaves".
+    func checkUnreadEnd() throws(Refusal) {
+        guard frame.end == nil, frame.lasting == nil, frame.runs == nil else { return }
+        let reader = utterance.reader
+        for last in 0..<reader.count where utterance.taken[last] {
+            let next = reader.isMark(last + 1, ",") ? last + 2 : last + 1
+            let before = reader.skipping(reader.skipping(next, "and but"), "ending stopping finishing end stop")
+            guard reader.word(before) == "before", !utterance.taken[before] else { continue }
+            let period = reader.skipping(before + 1, "the next")
+            let isPeriod = reader.month(period) != nil || reader.isWord(period, "spring summer autumn fall winter")
+            if isPeriod, reader.endsPhrase(period + 1) || reader.isYear(period + 1) {
+                throw .clarify("ambiguous_end", "On which day does it end? Say for example 'until May 31'.")
+            }
+        }
+    }
+
+    /// "on Friday nights from 10pm to 2am" ends on Saturday, but one cron expression has the same hours on each day.
+    func checkNightsOfWeekdays() throws(Refusal) {
+        guard let days = frame.days?.days, days.count < 7,
+            frame.dayParts.contains(.night) || utterance.reader.mentions("weeknight weeknights")
+        else { return }
+        for window in frame.windows {
+            guard let from = window.from?.minuteOfDay, let to = window.to?.minuteOfDay, 0 < to, to < from else {
+                continue
+            }
+            throw .clarify(
+                "ambiguous_end",
+                "That night ends on the next day. Give each day its hours, for example 'every hour on Fridays from 10pm "
+                    + "to 11pm and every hour on Saturdays from 12am to 2am'.")
+        }
+    }
+
     /// Gives an end that is only a time the day of the start, or the next: "starting at 8pm tonight until 11pm".
     mutating func dateEndFromStart() throws(Refusal) {
         guard let start = frame.start, let from = start.clock, let to = frame.end?.clock else { return }
