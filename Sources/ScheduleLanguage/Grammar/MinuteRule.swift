@@ -44,11 +44,12 @@ extension Reader {
         return isExpected && isWord(next, "past to") && endsHourless(next + 1) ? (minutes, next + 1) : nil
     }
 
-    /// Whether a month follows, as in "on 25 May", that starts no range such as "May through June".
+    /// Whether the number before `index` is a day, as in "on 25 May" but not in "on 25 May through June".
     private func endsDate(_ index: Int) -> Bool {
         let place = skipping(index, "of")
-        let isRange = (isWord(place + 1, "through to") || isMark(place + 1, "-")) && month(place + 2) != nil
-        return month(place) != nil && !isRange && !misreadsDates
+        guard !misreadsDates, month(place) != nil, (1...31).contains(number(index - 1) ?? 0) else { return false }
+        let hasMoreMonths = (rangeSeparator(place + 1) ?? listSeparator(place + 1)).flatMap(month) != nil
+        return place > index || !hasMoreMonths
     }
 
     /// Whether nothing follows that could be the hour, as in "hourly at quarter to".

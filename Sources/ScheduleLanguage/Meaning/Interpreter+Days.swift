@@ -7,7 +7,7 @@ extension Interpreter {
         let minutes = try minutesOfDay()
         if relatesBounds {
             try checkUnreadEnd()
-            try checkNightsOfWeekdays()
+            try checkNightsOfWeekdays(firstMinute: minutes.minutes.min())
             includeLastPeriod()
             try dateEndFromStart()
             try extendOvernightWindow()

@@ -13,6 +13,8 @@ extension Interpreter {
     /// "every day at 9am *before June*": the parser leaves this to the task, as it does "before everybody leaves".
     func checkUnreadEnd() throws(Refusal) {
         guard frame.end == nil, frame.lasting == nil, frame.runs == nil else { return }
+        // In "every year on March 15, before April", it is no end.
+        guard !frame.isYearly, frame.dates.isEmpty, frame.months == nil else { return }
         let reader = utterance.reader
         for last in 0..<reader.count where utterance.taken[last] {
             let next = reader.isMark(last + 1, ",") ? last + 2 : last + 1
@@ -27,18 +29,18 @@ extension Interpreter {
     }
 
     /// "on Friday nights from 10pm to 2am" ends on Saturday, but one cron expression has the same hours on each day.
-    func checkNightsOfWeekdays() throws(Refusal) {
-        guard let days = frame.days?.days, days.count < 7,
-            frame.dayParts.contains(.night) || utterance.reader.mentions("weeknight weeknights")
-        else { return }
+    func checkNightsOfWeekdays(firstMinute: Int?) throws(Refusal) {
+        let isNight =
+            [.evening, .night].contains(where: frame.dayParts.contains)
+            || utterance.reader.mentions("weeknight weeknights")
+        guard isNight, let firstMinute, let days = frame.days?.days, days.count < 7 else { return }
         for window in frame.windows {
-            guard let from = window.from?.minuteOfDay, let to = window.to?.minuteOfDay, 0 < to, to < from else {
-                continue
-            }
+            guard let from = window.from?.minuteOfDay, let to = window.to?.minuteOfDay, to < from, firstMinute <= to
+            else { continue }
             throw .clarify(
                 "ambiguous_end",
                 "That night ends on the next day. Give each day its hours, for example 'every hour on Fridays from 10pm "
-                    + "to 11pm and every hour on Saturdays from 12am to 2am'.")
+                    + "to 11:59pm and every hour on Saturdays from 12am to 2am'.")
         }
     }
 
