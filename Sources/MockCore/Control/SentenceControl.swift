@@ -24,7 +24,7 @@ package enum SentenceControl {
             let plans = jobs.map(Plan.init)
             let next = Set(plans.flatMap { $0.instants(from: now, count: 5, api.timetables) }).sorted().prefix(5)
             return ControlResponse.json([
-                "spans": .array(spans(of: text)),
+                "spans": .array(spans(of: sentence)),
                 "cronExpression": jobs.first?.cronExpression.map(JSON.string) ?? .null,
                 "timezone": .string(jobs.first?.timezone ?? name),
                 "next": .array(next.map { .string($0.rfc3339()) }), "jobs": .array(plans.map(\.json)),
@@ -59,10 +59,10 @@ package enum SentenceControl {
         return (secondsFirst ? fields + ["*"] : ["0"] + fields).joined(separator: " ")
     }
 
-    private static func spans(of text: String) -> [JSON] {
-        let bytes = Array(text.utf8)
+    private static func spans(of sentence: ScheduleRequest) -> [JSON] {
+        let bytes = Array(sentence.prompt.utf8)
         func place(_ byte: Int) -> JSON { .int(Int64(String(decoding: bytes[..<byte], as: UTF8.self).utf16.count)) }
-        return readings(of: text).map { reading in
+        return readings(of: sentence.prompt, misreadsDates: !sentence.relatesBounds).map { reading in
             [
                 "from": place(reading.source.lowerBound), "to": place(reading.source.upperBound),
                 "means": .string(reading.means),

@@ -9,8 +9,10 @@ public struct Reading: Hashable, Sendable {
 }
 
 /// Returns the prompt's time phrases with their meanings, in prompt order.
-public func readings(of prompt: String) -> [Reading] {
-    let read = ReadPrompt(prompt)
+public func readings(of prompt: String) -> [Reading] { readings(of: prompt, misreadsDates: false) }
+
+package func readings(of prompt: String, misreadsDates: Bool) -> [Reading] {
+    let read = ReadPrompt(prompt, misreadsDates: misreadsDates)
     let fragments = (try? Attributes(reader: read.reader, fragments: read.fragments).settled()) ?? read.fragments
     return fragments.compactMap { fragment in
         guard let source = read.reader.source(of: fragment.range), let means = fragment.kind.means else { return nil }

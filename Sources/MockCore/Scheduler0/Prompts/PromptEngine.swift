@@ -55,5 +55,7 @@ struct PromptEngine {
         }
     }
 
-    static func classified(_ text: String) -> Classified { Classified(classify(text)) }
+    static func classified(_ text: String, _ options: WorldOptions) -> Classified {
+        Classified(classify(text, misreadsDates: options.usesOldRule(.promptBoundsAsWritten)))
+    }
 }

@@ -131,7 +131,7 @@ struct PromptPipeline {
     /// level 1.2 use the routes under `/ai`, and at that level the classifier runs first.
     private func reportSkippedClassifier(_ body: PromptBody) {
         guard request.apiLevel == .v1_0, request.operation.id != Prompts.oldOperation else { return }
-        let classified = PromptEngine.classified(body.prompt)
+        let classified = PromptEngine.classified(body.prompt, request.api.options)
         guard classified.decision != "allow" else { return }
         request.api.differences.note(Difference.apiLevel, .status(422)) {
             Difference(
