@@ -3,7 +3,9 @@
 # `make DEBUG_INFO=dwarf …` builds for a debugger or a profiler. Changing any flag recompiles everything.
 DEBUG_INFO    := none
 # For every build. (Debug builds keep the index store: SwiftPM finds the tests in it.)
-SWIFT_FLAGS    = --explicit-target-dependency-import-check error -debug-info-format $(DEBUG_INFO) $(SYSTEM_FLAGS)
+# CONTRIBUTING.md lists what needs the native build engine, which is not the default from Swift 6.4 on.
+SWIFT_FLAGS    = --build-system native --explicit-target-dependency-import-check error \
+	-debug-info-format $(DEBUG_INFO) $(SYSTEM_FLAGS)
 # Debug builds keep the run-time checks of exclusive access. Package.swift reads the variable.
 BUILD_RELEASE  = S0MOCK_RELEASE=1 swift build -c release -Xswiftc -enforce-exclusivity=unchecked $(SECTION_FLAGS) \
 	$(if $(filter none,$(DEBUG_INFO)),-Xlinker -s) $(SWIFT_FLAGS)
@@ -65,6 +67,8 @@ MAKEFLAGS     += --no-print-directory
 
 # Package.swift then adds the programs that only tests and benchmarks use.
 export S0MOCK_TEST_PROGRAMS := 1
+# It then allows only the versions of swift-crypto that have been linked statically.
+export S0MOCK_STATIC_LINK := 1
 # It then optimises a few modules of the debug build.
 export S0MOCK_FAST_DEBUG := $(if $(filter none,$(DEBUG_INFO)),1)
 
@@ -163,6 +167,7 @@ test-wheel: test-packages logged-release
 logged-release: logged-debug
 logged-debug logged-release logged-environments: logged-%:
 	@mkdir -p $(RESULTS); log=$(RESULTS)/$*.log start=$$(date +%s); \
+		$(if $(filter debug,$*),bash .ci/swift-version;) \
 		echo "make $*: started, with its output in $$log"; \
 		$(if $(filter-out debug,$*),nice -n 19) $(MAKE) $* >$$log 2>&1 || { cat $$log; exit 1; }; \
 		echo "make $*: finished in $$(($$(date +%s) - start)) s"
@@ -344,6 +349,7 @@ format:
 	swift format format --in-place --parallel --recursive $(SOURCES)
 
 packages: $(CXX_MODULE)
+	@bash .ci/swift-version
 	@bash .ci/packages headers
 
 test-packages:

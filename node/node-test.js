@@ -3,6 +3,7 @@
 const process = require("node:process");
 const { closeAtExit, closeIfOpen, failProcess } = require("./exit.js");
 const { relativePath, testName } = require("./names.js");
+const { nodeOptions } = require("./node-options.js");
 const { canReadTests, collectTests, isTodo } = require("./node-test-internals.js");
 
 /** @typedef {import("node:test").TestContext} TestContext */
@@ -129,12 +130,6 @@ function printerOf(t) {
 function exactly(text) {
   const code = (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, "0")}`;
   return `^${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/\p{Cc}/gu, code)}$`;
-}
-
-/** Options such as `--import tsx`, without those of the test runner and their values. */
-function nodeOptions() {
-  const words = process.execArgv;
-  return words.filter((word, index) => !(word.startsWith("-") ? word : words[index - 1] ?? "").startsWith("--test"));
 }
 
 module.exports = { closeWithTest, describeContext, isContext, judgeWithTest, watchTest };

@@ -24,11 +24,11 @@ jobs:
     timeout-minutes: 60
     container: swift:6.3-bookworm
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: apt-get -qq update && apt-get -qq install --yes make python3-venv
       - run: make wheel && bash python/tests/run.sh dist/*.whl
       - run: test "v$(.build/release/scheduler0-mock --version)" = "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: "wheel-${{ matrix.runner }}", path: dist/*.whl }
 
   macos:
@@ -37,8 +37,8 @@ jobs:
     timeout-minutes: 60
     permissions: { contents: write }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-python@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with: { python-version: "3.13" }
       - run: brew install libyaml
       - run: make wheel && bash python/tests/run.sh dist/*.whl
@@ -49,14 +49,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: docker build --tag scheduler0-mock .
       - run: |
           docker run --detach --name mock --publish 127.0.0.1:7070:7070 scheduler0-mock serve --profile server
           timeout 30 sh -c 'until docker exec mock scheduler0-mock healthcheck; do sleep 1; done'
           curl --fail http://127.0.0.1:7070/api/v1/healthcheck
           docker save scheduler0-mock | gzip >scheduler0-mock-image.tar.gz
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: image, path: scheduler0-mock-image.tar.gz }
 
   push-image:
@@ -65,7 +65,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: image }
       - run: docker load --input scheduler0-mock-image.tar.gz
       - env: { IMAGE: "${{ vars.IMAGE }}", IMAGE_USER: "${{ secrets.IMAGE_USER }}", IMAGE_TOKEN: "${{ secrets.IMAGE_TOKEN }}" }
@@ -80,7 +80,7 @@ jobs:
     timeout-minutes: 10
     permissions: { contents: write }
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { path: files, merge-multiple: true }
       - run: gh release create "$GITHUB_REF_NAME" files/* --repo "$GITHUB_REPOSITORY" --generate-notes
         env: { GH_TOKEN: "${{ github.token }}" }
@@ -92,6 +92,6 @@ jobs:
     timeout-minutes: 10
     permissions: { id-token: write }
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { path: dist, pattern: wheel-*, merge-multiple: true }
       - uses: pypa/gh-action-pypi-publish@release/v1

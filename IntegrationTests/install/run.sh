@@ -12,7 +12,7 @@ else
     trap 'rm -rf "$scratch"' EXIT
 fi
 export PIP_DISABLE_PIP_VERSION_CHECK=1
-unset PYTHONPATH PYTEST_PLUGINS S0MOCK_FAST_DEBUG S0MOCK_TEST_PROGRAMS S0MOCK_WARNINGS_AS_ERRORS "${!SCHEDULER0_@}"
+unset PYTHONPATH PYTEST_PLUGINS "${!S0MOCK_@}" "${!SCHEDULER0_@}"
 
 # SwiftPM takes a package's identity from the last part of its URL.
 clone=$scratch/scheduler0-mock
@@ -41,12 +41,12 @@ run_swift_packages() {
         echo "public let name = \"$name\"" >"Sources/$name/Name.swift"
     done
     swift build
-    .build/debug/Clashes | grep -x "$names"
+    "$(swift build --show-bin-path)/Clashes" | grep -x "$names"
 
     echo "$manifest" >Package.swift
     cp -R "$here/consumer/Sources" "$here/consumer/Tests" .
     swift build --build-tests
-    .build/debug/Consumer | tee output
+    "$(swift build --show-bin-path)/Consumer" | tee output
     grep -qx "fired 7" output
     for profile in documented server; do SCHEDULER0_MOCK_PROFILE=$profile swift test --skip-build; done
 }

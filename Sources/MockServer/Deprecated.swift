@@ -7,8 +7,8 @@ extension MockServer {
     public static func start(_ options: ServerOptions, stopsOnSignals: Bool) async throws(StartError) -> RunningServer {
         let server = try await start(options)
         guard stopsOnSignals else { return server }
-        let signals = StopSignals { Task { try await server.stop() } }
-        Task {
+        let signals = StopSignals { _ = Task { try await server.stop() } }
+        _ = Task {
             defer { signals.cancel() }
             try await server.waitUntilStopped()
         }

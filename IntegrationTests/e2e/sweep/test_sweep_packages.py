@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 import pytest
 from support.checkout import ROOT
-from support.client_packages import run, succeed, write_go_module
+from support.client_packages import newer_tool, run, succeed, write_go_module
 
 NODE_FILES = {
     "cron-spec.js": "exports.find = (plan) => plan.spec;",
@@ -90,6 +90,14 @@ def test_in_node_the_runner_and_not_a_suffix_makes_a_file_a_test(node_project):
     rules, output = sweep(node_project, "node", "plans-spec.js")
     assert rules == ["handler-accident", "handler-raised", "error-hidden"], output
     assert "Handler:   app.js:2 via cron-spec.js:1" in output and "self-check" not in output
+
+
+@pytest.mark.extra
+@pytest.mark.slow
+def test_the_command_of_a_finding_has_the_users_options_and_not_nodes_defaults(node_project, monkeypatch):
+    monkeypatch.setenv("PATH", str(newer_tool("nodejs=24", "node").parent), prepend=":")
+    _, output = sweep(node_project, "node", "--stack-trace-limit=30", "--test", "plans-spec.js")
+    assert " -- node --stack-trace-limit=30 --test '--test-name-pattern=" in output, output
 
 
 @pytest.mark.extra

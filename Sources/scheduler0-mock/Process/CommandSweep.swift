@@ -178,8 +178,13 @@ struct CommandSweep {
         }
         let alone = commands[selector]?.words ?? runner.command
         // `swift test` is kept in the command, because the test binary alone would still run the old code after a fix.
-        let skipsBuild = alone[0].hasSuffix(".xctest") && !runner.command[0].hasSuffix(".xctest")
+        let skipsBuild = Self.isSwiftTestProgram(alone[0]) && !Self.isSwiftTestProgram(runner.command[0])
         return (words + ["--"] + (skipsBuild ? runner.command : alone)).map(Self.quoted).joined(separator: " ")
+    }
+
+    /// The names are those of SwiftPM's native engine and of Swift Build.
+    private static func isSwiftTestProgram(_ path: String) -> Bool {
+        [".xctest", "-test-runner"].contains(where: path.hasSuffix)
     }
 
     private static func quoted(_ word: String) -> String {

@@ -79,7 +79,7 @@ struct Proxy: ParsableCommand {
             } catch {
                 throw CommandFailure.cannotStart("\(error)")
             }
-            StopRequest.handle { _ in Task { try await proxy.stop() } }
+            StopRequest.handle { _ in _ = Task { try await proxy.stop() } }
             Standard.output.write("scheduler0-mock proxying \(proxy.baseURL) to \(options.target.text)\n")
             try await proxy.waitUntilStopped()
             return proxy.report

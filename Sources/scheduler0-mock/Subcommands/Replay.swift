@@ -102,7 +102,7 @@ struct Replay: ParsableCommand {
     }
 
     private static func serve(_ server: RunningServer) async throws {
-        StopRequest.handle { _ in Task { try await server.stop() } }
+        StopRequest.handle { _ in _ = Task { try await server.stop() } }
         Standard.output.write("scheduler0-mock listening on \(server.baseURL)\n")
         try await server.waitUntilStopped()
     }

@@ -71,7 +71,7 @@ struct Serve: ParsableCommand {
         DescriptorLimit.raise()
         try waitFor {
             let server = try await MockServer.startForCommand(options)
-            StopRequest.handle { _ in Task { try await server.stop() } }
+            StopRequest.handle { _ in _ = Task { try await server.stop() } }
             do {
                 try readyFile?.write(server.baseURL)
             } catch {
