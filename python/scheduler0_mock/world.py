@@ -182,13 +182,16 @@ class World:
         """`advance` for asyncio tests: the event loop keeps running, and handles the webhooks."""
         import asyncio
 
+        with real_files():
+            from .receivers.waiters import in_thread
+
         advance = partial(self.advance, to, next=next, dry_run=dry_run, wait_for_workers=wait_for_workers, **by)
         cancellation = Cancellation()
         if wait_for_workers:  # If this task is cancelled, the worker's may be too, and would never report.
             advance = partial(cancellation.run, advance)
         receiver = RECEIVERS.get(self.url)
         try:
-            return await (receiver.wait_async(advance) if receiver else asyncio.to_thread(advance))
+            return await (receiver.wait_async(advance) if receiver else in_thread(advance))
         except asyncio.CancelledError:
             cancellation.cancel()
             raise

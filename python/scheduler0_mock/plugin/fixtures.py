@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from ..files import real_files
+from ..receivers import threads  # noqa: F401 (imported before a fixture can patch `threading`)
 from . import hooks
 from .keys import TITLE, WORLDS  # noqa: F401 (both have been importable from pytest_plugin)
 from .options import (  # noqa: F401 (all have been importable from pytest_plugin)

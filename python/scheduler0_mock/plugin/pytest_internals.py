@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
@@ -38,6 +39,23 @@ def requested_fixtures(item: Any) -> list[str]:
 def add_last_finalizer(item: pytest.Item, finalizer: Callable[[], None]) -> None:
     """Runs `finalizer` after all the test's function-scoped fixtures are torn down, even those already set up."""
     item.session._setupstate.stack[item][0].insert(0, finalizer)
+
+
+def watch_finalizers(item: pytest.Item, on_error: Callable[[BaseException], None]) -> None:
+    """Calls `on_error` as soon as one of a test's finalizers has failed, before the remaining ones run."""
+
+    def watched(finalizer: Callable[[], object]) -> None:
+        __tracebackhide__ = True
+        try:
+            finalizer()
+        except (pytest.skip.Exception, pytest.xfail.Exception, KeyboardInterrupt):
+            raise
+        except BaseException as error:
+            on_error(error)
+            raise
+
+    if entry := item.session._setupstate.stack.get(item):
+        entry[0][:] = [partial(watched, each) for each in entry[0]]
 
 
 def tear_down_until(session: pytest.Session, node: Any) -> None:

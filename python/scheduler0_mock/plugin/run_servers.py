@@ -6,7 +6,6 @@ A test's own worlds report through `lifecycle`. This covers the others, such as 
 import os
 import shutil
 import tempfile
-import threading
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
@@ -17,6 +16,7 @@ import pytest
 from ..control import query
 from ..errors import MockError
 from ..files import real_files
+from ..receivers.threads import start_thread
 from ..server import Server, is_ours
 from . import run_report
 from .options import EXEC, IS_RERUN, checked_api, has_gate, is_on, marked, option
@@ -127,8 +127,7 @@ class RunServers:
         """Collects the last findings, on a thread with a timeout because the test may have suspended the server."""
         watch = self._watches.pop(server, None)
         if watch and self._process == os.getpid():
-            thread = threading.Thread(target=self._hand_over, args=[server, watch], daemon=True)
-            thread.start()
+            thread = start_thread("hand-over", self._hand_over, server, watch)
             thread.join(_HANDOVER_SECONDS)
             if thread.is_alive():
                 run_report.note_loss(self._config)

@@ -3,6 +3,8 @@
 import sys
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
+from traceback import format_exception_only
 from typing import Any, Optional
 
 import pytest
@@ -16,7 +18,10 @@ from ..printing import printable
 from ..world import World
 from .keys import TITLE, WORLDS
 from .options import IS_RERUN, environment_lines
+from .pytest_internals import watch_finalizers
 
+#: The worlds' reports when a clean-up failed. The worlds are deleted before pytest reports that failure.
+_AT_CLEAN_UP = pytest.StashKey[dict[str, str]]()
 _ADVICE = (
     "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
     "or sync_time=True in the marker."
@@ -38,6 +43,19 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 def pytest_runtest_teardown(item: pytest.Item, nextitem: Optional[pytest.Item]) -> None:
     if WORLDS in item.stash:
         item.stash[WORLDS].next_test.item = nextitem
+        if IS_RERUN not in item.stash:
+            watch_finalizers(item, partial(_note_failed_clean_up, item))
+
+
+def _note_failed_clean_up(item: pytest.Item, error: BaseException) -> None:
+    if own := item.stash.get(WORLDS, None):
+        own.verdict.has_failed = True
+        item.stash[_AT_CLEAN_UP] = _describe_worlds(item, "".join(format_exception_only(type(error), error)))
+
+
+def _describe_worlds(item: pytest.Item, output: str) -> dict[str, str]:
+    worlds = item.stash[WORLDS].worlds.values() if WORLDS in item.stash else ()
+    return {world.url: _describe(world, output) for world in worlds}
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -55,11 +73,13 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         own.verdict.has_failed = True
     # The sweep prints its own findings, not this report.
     if report.failed and IS_RERUN not in item.stash:
-        texts = {world.url: _describe(world, report) for world in (own.worlds.values() if own else ())}
+        output = "\n".join([report.longreprtext, *dict(report.sections).values()]) if own else ""
+        texts = item.stash.get(_AT_CLEAN_UP, None) or _describe_worlds(item, output)
         for url in [url for url, receiver in RECEIVERS.items() if receiver.errors and url not in texts]:
             texts[url] = "\n".join(_handler_errors(url))  # This world outlives the test.
         _add_sections(item, report, texts)
     if call.when == "teardown":
+        item.stash[_AT_CLEAN_UP] = {}
         for receiver in RECEIVERS.values():
             receiver.forget_failures()
 
@@ -100,12 +120,12 @@ def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None
             report.sections.append(section)
 
 
-def _describe(world: World, report: pytest.TestReport) -> str:
+def _describe(world: World, output: str) -> str:
     try:
         parameters = query(application_time=time.strftime("%FT%TZ", time.gmtime(time.time())), clock_advice=_ADVICE)
         try:
             # The application's clock does not matter if it cannot connect.
-            trust = _certificate_advice(world, report)
+            trust = _certificate_advice(world, output)
             text = "\n".join([*trust, world.call("GET", "test/summary" + ("" if trust else parameters))["text"]])
         except MockError as error:
             text = str(error)
@@ -114,11 +134,11 @@ def _describe(world: World, report: pytest.TestReport) -> str:
         return f"the world cannot be described: {error!r}"
 
 
-def _certificate_advice(world: World, report: pytest.TestReport) -> list[str]:
+def _certificate_advice(world: World, output: str) -> list[str]:
     """A failed handshake reaches no world, so its signs are the test's output and the lack of requests."""
     if not world.url.startswith("https:"):
         return []
-    if any("CERTIFICATE_VERIFY_FAILED" in text for text in [report.longreprtext, *dict(report.sections).values()]):
+    if "CERTIFICATE_VERIFY_FAILED" in output:
         return ["https: a client has rejected a certificate, probably the mock's", _TRUST_ADVICE]
     if not world.call("GET", "requests?limit=1")["requests"]:
         return ["https: no request has arrived, so a client may have rejected the mock's certificate", _TRUST_ADVICE]

@@ -9,6 +9,8 @@ import threading
 from types import FrameType
 from typing import Optional
 
+from .threads import has_green_threads, start_thread
+
 Loop = asyncio.AbstractEventLoop
 #: A test may have replaced `socket.socket` before this module is imported.
 _REAL_SOCKET = next(each for each in _socket.socket.__subclasses__() if each.__module__ == "socket")
@@ -58,11 +60,6 @@ def _loop_run_by(frame: Optional[FrameType]) -> Optional[Loop]:
     return None
 
 
-def has_green_threads() -> bool:
-    """Whether gevent or eventlet has replaced the socket type, so that one greenlet runs while another waits."""
-    return socket.socket.__module__.startswith(("gevent", "eventlet"))
-
-
 def new_loop() -> Loop:
     """Creates an event loop.
 
@@ -83,7 +80,7 @@ class BackgroundLoop:
 
     def __init__(self) -> None:
         self.loop = new_loop()
-        threading.Thread(target=self._run, name="scheduler0-mock loop", daemon=True).start()
+        start_thread("loop", self._run)
 
     def _run(self) -> None:
         self.loop.run_forever()

@@ -1,12 +1,13 @@
 """A webhook, its response, and what happened while it was handled."""
 
-import threading
 from collections.abc import Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, Optional
+
+from .threads import Event
 
 Headers = list[tuple[str, str]]
 
@@ -66,7 +67,7 @@ class Handling:
         self.lacks_lifespan = False
         #: This future completes when the handler has finished or timed out, so that nothing need wait for it.
         self.released: Future[None] = Future()
-        self._responded = threading.Event()
+        self._responded = Event()
 
     @property
     def is_responded(self) -> bool:

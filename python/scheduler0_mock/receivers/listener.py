@@ -3,14 +3,13 @@
 import _socket
 import io
 import socket
-import threading
 from collections.abc import Callable
 from contextlib import closing, suppress
 from http.client import HTTPException, parse_headers
 from typing import Any
 
-from .event_loops import has_green_threads
 from .handling import Response, Webhook
+from .threads import has_green_threads, start_thread
 
 #: These headers describe the connection to the server, so they are not copied from the handler's response.
 _OWN_HEADERS = ("connection", "content-length", "transfer-encoding")
@@ -32,8 +31,7 @@ class Listener:
         self._socket.listen()
         self._address = self._socket.getsockname()
         self.url = f"http://127.0.0.1:{self._address[1]}"
-        self._thread = threading.Thread(target=self._accept, name="scheduler0-mock listener", daemon=True)
-        self._thread.start()
+        self._thread = start_thread("listener", self._accept)
 
     def close(self) -> None:
         self._is_closed = True
@@ -48,8 +46,7 @@ class Listener:
                 if self._is_closed:
                     connection.close()
                     return
-                name = "scheduler0-mock webhook"
-                threading.Thread(target=self._serve, args=[connection], name=name, daemon=True).start()
+                start_thread("webhook", self._serve, connection)
 
     def _serve(self, connection: _socket.socket) -> None:
         # The server hangs up when a world is deleted or a webhook times out.

@@ -6,9 +6,11 @@ from collections import deque
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
 from contextvars import copy_context
+from functools import partial
 from typing import Any, Optional, TypeVar
 
 from .event_loops import Loop, current_loop
+from .threads import start_thread
 
 __tracebackhide__ = True
 Result = TypeVar("Result")
@@ -25,8 +27,13 @@ def settle(future: "Future[Result]", work: Callable[[], Result]) -> None:
 
 def on_new_thread(work: Callable[[], Result]) -> "Future[Result]":
     future: Future[Result] = Future()
-    threading.Thread(target=settle, args=[future, work], name="scheduler0-mock call", daemon=True).start()
+    start_thread("call", settle, future, work)
     return future
+
+
+async def in_thread(work: Callable[[], Result]) -> Result:
+    """Like `asyncio.to_thread`, whose pool would hang if the test has patched `threading`."""
+    return await asyncio.wrap_future(on_new_thread(partial(copy_context().run, work)))
 
 
 def ends_the_test(error: BaseException) -> bool:

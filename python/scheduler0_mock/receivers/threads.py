@@ -1,0 +1,29 @@
+"""Starts this package's own threads, even while a test patches `threading`. Import it before any test runs."""
+
+import socket
+import threading
+from collections.abc import Callable
+
+Event = threading.Event
+
+
+class _Thread(threading.Thread):
+    # Inherited methods would follow a patch such as `threading.Thread.start`.
+    __init__ = threading.Thread.__init__
+    start = threading.Thread.start
+    run = threading.Thread.run
+    join = threading.Thread.join
+
+
+def has_green_threads() -> bool:
+    """Whether gevent or eventlet has replaced the socket type, so that one greenlet runs while another waits."""
+    return socket.socket.__module__.startswith(("gevent", "eventlet"))
+
+
+def start_thread(purpose: str, work: Callable[..., object], *arguments: object) -> threading.Thread:
+    kind = threading.Thread if has_green_threads() else _Thread
+    thread = kind(target=work, args=arguments, name=f"scheduler0-mock {purpose}", daemon=True)
+    if kind is _Thread and threading.Event is not Event:
+        vars(thread)["_started"] = Event()  # With a mock here, the thread would seem to have started already.
+    thread.start()
+    return thread
