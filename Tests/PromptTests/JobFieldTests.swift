@@ -37,7 +37,7 @@ import Testing
         #expect(job.subject == "Send weekly reports")
     }
 
-    @Test(arguments: ["every day at 9:00:30", "tomorrow at 9:00:30"])
+    @Test(arguments: ["every day at 9:00:30", "tomorrow at 09:00:30"])
     func secondsThatAreLeftOutAreReported(prompt: String) throws {
         let job = try onlyJob(request(prompt))
         #expect(job.metadata == [.init(key: "approximation", value: "approximate: the seconds are left out")])

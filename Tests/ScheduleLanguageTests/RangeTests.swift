@@ -4,10 +4,9 @@ import Testing
 
 /// A start and an end that depend on each other, asked for on Thursday, 31 December 2026 at 10:00.
 @Suite struct RangeTests {
-    private func runs(_ phrase: String, isOldRecording: Bool = false) throws -> String {
+    private func runs(_ phrase: String) throws -> String {
         let now = try #require(Instant(rfc3339: "2026-12-31T10:00:00Z"))
-        var request = ScheduleRequest(prompt: "Remind me to stretch \(phrase)", now: now)
-        request.relatesBounds = !isOldRecording
+        let request = ScheduleRequest(prompt: "Remind me to stretch \(phrase)", now: now)
         switch schedule(request) {
         case .refused(let refusal): return refusal.reason
         case .jobs(let jobs):
@@ -22,10 +21,10 @@ import Testing
         ("every hour tonight from 10pm until 2am", "2026-12-31T22:00 2027-01-01T02:00"),
         ("every hour on January 5 between 10pm and 2am", "2027-01-05T22:00 2027-01-06T02:00"),
         ("every hour from 10pm to 2am", "2026-12-31T22:00 never"),
-        ("every 30 minutes starting at 8pm tonight until 11", "ambiguous_end"),
-        ("every hour starting at 10pm tonight until 2", "ambiguous_end"),
+        ("every 30 minutes starting at 8pm tonight until 11", "2026-12-31T20:00 2026-12-31T23:00"),
+        ("every hour starting at 10pm tonight until 2", "2026-12-31T22:00 2027-01-01T02:00"),
         ("every hour on weekdays starting Monday at 9am until 5pm", "ambiguous_end"),
-        ("every hour starting at 8pm until 2am tomorrow", "ambiguous_end"),
+        ("every hour starting at 8pm until 2am tomorrow", "2026-12-31T20:00 2027-01-01T02:00"),
         ("every hour between 9am and 5pm until 3pm", "two_bounds"),
         ("every day at 9am until Friday, until January 9", "two_bounds"),
         ("every day at 8pm before June", "ambiguous_end"),
@@ -41,7 +40,11 @@ import Testing
             "2027-01-01T22:00 never 2027-01-02T00:00 never"
         ),
         ("every day at 8pm starting June 1, 12 times", "2027-06-01T20:00 2027-06-12T20:00"),
-        ("every hour on Friday evenings from 8pm to midnight", "ambiguous_end"),
+        ("every hour on Friday evenings from 8pm to midnight", "2027-01-01T20:00 never"),
+        ("every hour on Fridays from 10pm to 2am", "ambiguous_end"),
+        ("every hour between 10pm and 2am from January 5 to January 7", "2027-01-05T22:00 2027-01-08T02:00"),
+        ("every day at 8pm before March, 100 times", "2026-12-31T20:00 2027-02-28T20:00"),
+        ("every day at 8pm before the fall, 100 times", "ambiguous_end"),
         ("every 3 hours on Friday nights from 8pm to 1am", "2027-01-01T20:00 never"),
         ("every year on March 15 at 9am, before April", "2027-03-15T09:00 never"),
         ("every day in March at 9am before April", "2027-03-01T09:00 never"),
@@ -75,17 +78,6 @@ import Testing
         ("every day at 8pm from March 15 through June", "2027-03-15T20:00 2027-06-30T20:00"),
     ])
     func theFirstAndTheLastRun(phrase: String, expected: String) throws { #expect(try runs(phrase) == expected) }
-
-    /// The expected values are those that version 0.7.0 printed.
-    @Test(arguments: [
-        ("every day at 8pm before June", "2026-12-31T20:00 never"),
-        ("every hour on Friday nights from 10pm until 2am", "2027-01-01T00:00 never"),
-        ("every day starting June 1, 12 times", "2027-06-01T13:00 2027-06-12T13:00"),
-        ("every hour on 25 May", "2026-12-31T10:25 never"),
-    ])
-    func anOldRecordingKeepsItsResult(phrase: String, expected: String) throws {
-        #expect(try runs(phrase, isOldRecording: true) == expected)
-    }
 
     @Test(arguments: [
         ("0 0 1 1 *", "at 00:00 on 1 January every year"),

@@ -13,8 +13,7 @@ package enum SentenceControl {
         let now = request.engine.clock.latest
         let api = request.scheduler0
         if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, zone, now, api) }
-        var sentence = ScheduleRequest(prompt: text, zone: zone, now: now)
-        sentence.relatesBounds = !api.options.usesOldRule(.promptBoundsAsWritten)
+        let sentence = ScheduleRequest(prompt: text, zone: zone, now: now)
         switch schedule(sentence) {
         case .refused(let errorResponse):
             throw ControlError(
@@ -62,7 +61,7 @@ package enum SentenceControl {
     private static func spans(of sentence: ScheduleRequest) -> [JSON] {
         let bytes = Array(sentence.prompt.utf8)
         func place(_ byte: Int) -> JSON { .int(Int64(String(decoding: bytes[..<byte], as: UTF8.self).utf16.count)) }
-        return readings(of: sentence.prompt, misreadsDates: !sentence.relatesBounds).map { reading in
+        return readings(for: sentence).map { reading in
             [
                 "from": place(reading.source.lowerBound), "to": place(reading.source.upperBound),
                 "means": .string(reading.means),

@@ -16,6 +16,8 @@ public struct HTTPRequest: Sendable {
     /// The method as the client sent it. For a HEAD request this is HEAD, while `method` is GET.
     package let sentMethod: String
     package var usesTLS = false
+    /// In the replay of an older release's recording, the body of the response that this request got then.
+    package var recordedResponse: [UInt8]?
 
     package init(
         method: String, path: String, query: [(name: String, value: String)] = [],

@@ -41,8 +41,6 @@ enum OldRule {
     case jobsEndWithTheirLastRun
     /// A job that awaited its worker's report counted as ended, and a failure that a report had replaced stayed listed.
     case workersReportsUnnoticed
-    /// A prompt could lose its end, and a range or a night that had begun was taken for the next one.
-    case promptBoundsAsWritten
     /// Only jobs, projects and credentials were decoded strictly.
     case fewerStrictBodies
 
@@ -58,7 +56,7 @@ enum OldRule {
         case .nestedTriggersIgnoreJobDefaults, .systemAccountStaysMissing: 4
         case .quirksAsRead: 5
         case .quirksAsFirstRecorded, .jobsEndWithTheirLastRun: 6
-        case .workersReportsUnnoticed, .promptBoundsAsWritten, .fewerStrictBodies: 7
+        case .workersReportsUnnoticed, .fewerStrictBodies: 7
         }
     }
 }

@@ -1,3 +1,4 @@
+import MockCore
 import WireJSON
 
 /// A result that a release corrected. A recording from before that release may differ there and still replay.
@@ -10,13 +11,14 @@ struct Correction {
         /// A request that was refused has another status. The world may then differ from the recorded one, so the next
         /// difference ends the replay.
         case status
+        /// The status and the body, of a request that changes nothing.
+        case response
         /// Anything may differ from this step on. The next difference ends the replay.
         case laterSteps
     }
 
     private static let quotaReason = "the reason stays quota after the renewal"
     private static let idleReason = "a job that stays idle after a pause is no longer called ended"
-    private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
     private static let keptSink = "a sink keeps its webhooks under any of its URLs"
     private static let leadership = "the health check agrees with the cluster faults"
@@ -32,13 +34,8 @@ struct Correction {
         Correction(revision: 1, "POST /__admin/jobs/*/run", .status, "paused and completed jobs can be run"),
         Correction(revision: 1, "GET /__admin/jobs", .body("/jobs/*/reason"), quotaReason, now: "quota"),
         Correction(revision: 1, "GET /__admin/jobs/*/schedule", .body("/reason"), quotaReason, now: "quota"),
-        Correction(revision: 1, "POST /__admin/sentence", .body("/jobs/*/spec"), "the jobs have six fields"),
         Correction(revision: 1, "POST /__admin/jobs/*/run", .body("/deliveries"), renumbered),
         Correction(revision: 1, "POST /__admin/deliveries/*/send", .laterSteps, renumbered),
-        Correction(revision: 1, "POST /api/v1/ai/prompt", .status, prompts),
-        Correction(revision: 1, "POST /api/v1/prompt", .status, prompts),
-        Correction(revision: 1, "POST /api/v1/ai/schedule", .status, prompts),
-        Correction(revision: 1, "POST /__admin/sentence", .status, prompts),
         Correction(revision: 2, "GET /__admin/deliveries", .body("/deliveries/*/url"), keptSink),
         Correction(revision: 2, "GET /__admin/deliveries/*", .body("/url"), keptSink),
         Correction(revision: 2, "GET /__admin/jobs", .body("/jobs/*/reason"), idleReason, now: "idle-jobs-stay-idle"),
@@ -69,6 +66,23 @@ struct Correction {
         Correction(revision: 6, "POST /api/v1/send-time-suggestions", .body("/data"), sendTimes),
     ]
 
+    /// Any release may correct the grammar. These are the results that `RecordedPrompt` does not supply.
+    static func ofPrompts(in steps: [Recording.Step]) -> [Correction] {
+        var places = [("POST /__admin/sentence", Place.response)]
+        // A schedule that fails can log and charge for jobs that its response does not have.
+        let hasFailedSchedule = steps.contains {
+            guard case .answered(let status)? = $0.response?.outcome else { return false }
+            return ![201, 422].contains(status) && $0.action.title == "POST /api/v1/ai/schedule"
+        }
+        if hasFailedSchedule {
+            places.append(("GET /api/v1/accounts/*/ai/usage", .body("/data/estimatedCostUsd")))
+            for field in ["output", "output_tokens", "total_tokens", "estimated_cost_usd"] {
+                places += ["/ai", ""].map { ("GET /api/v1\($0)/prompt-requests", .body("/data/requests/*/\(field)")) }
+            }
+        }
+        return places.map { Correction(revision: Recording.revision, $0, $1, "the grammar has been corrected") }
+    }
+
     /// The first `Recording.revision` with the corrected result.
     let revision: Int
     /// The steps that it applies to, such as `GET /api/v1/jobs/*` or `webhook`. A `*` matches any one segment.
@@ -92,7 +106,7 @@ struct Correction {
 
     func covers(_ difference: BodyDifference) -> Bool {
         if case .text(let text) = place { return difference.recorded?.stringValue?.contains(text) == true }
-        guard case .body(let pointer) = place else { return false }
+        guard case .body(let pointer) = place else { return place == .response }
         if let was = values.was, difference.recorded != was { return false }
         if let now = values.now, difference.replayed != now { return false }
         return Self.matches(pointer.split(separator: "/"), difference.path)

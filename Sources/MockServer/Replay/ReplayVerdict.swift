@@ -19,7 +19,7 @@ package struct ReplayVerdict: Sendable {
     package private(set) var endedAfter: Int?
 
     private let steps: [Recording.Step]
-    private let isOlder: Bool
+    let isOlder: Bool
     private let corrections: [Correction]
     private var noted: [Note] = []
     /// The first step whose status was corrected.
@@ -28,7 +28,7 @@ package struct ReplayVerdict: Sendable {
     init(of recording: Recording) {
         steps = recording.steps
         isOlder = recording.revision < Recording.revision
-        corrections = Correction.all.filter { recording.revision < $0.revision }
+        corrections = (Correction.all + Correction.ofPrompts(in: steps)).filter { recording.revision < $0.revision }
     }
 
     /// One line for each kind of intended change.
@@ -48,6 +48,10 @@ package struct ReplayVerdict: Sendable {
             return compare(index, recorded: recorded.body, replayed: body)
         }
         let difference = "the status is \(status), but \(old) was recorded"
+        if let reason = reason(index, where: { $0.place == .response }) {
+            note(index, difference, reason)
+            return nil
+        }
         let isAcceptedNow = isOlder && isControl(index) && old == 400 && status < 400
         let reason =
             isAcceptedNow ? "this input is accepted now" : self.reason(index) { $0.place == .status && old >= 400 }

@@ -82,12 +82,13 @@ struct Replayer {
             guard let sent = client.body(ofWaiting: id) else { return "the webhook was not sent" }
             openWebhooks.insert(id)
             return verdict.compare(index, recorded: body, replayed: sent)
-        case .request(let target, let call):
+        case .request(let target, var call):
+            if verdict.isOlder { call.recordedResponse = step.response?.body }
             // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
             await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
             let begun = client.requestsBegun
             let pending = PendingRequest()
-            let task = Task { [router, world] in
+            let task = Task { [router, world, call] in
                 let response = await Self.repeatRequest(call, to: target, router, world)
                 pending.response.withLock { $0 = response }
             }

@@ -78,8 +78,7 @@ struct Generator {
             guard let zone = frame.zone.map({ Zone(identifier: $0) }) ?? request.zone else { throw .unknownZone }
             let calendar = MomentCalendar(now: request.now, zone: zone)
             var interpreter = Interpreter(
-                frame: frame, utterance: utterance, calendar: calendar, asker: asker,
-                relatesBounds: request.relatesBounds)
+                frame: frame, utterance: utterance, calendar: calendar, asker: asker, deadline: prompt.deadline)
             schedules.append(try interpreter.schedule())
         }
         if schedules.contains(where: \.isDayAssumed),

@@ -1,4 +1,4 @@
-internal import CivilTime
+package import CivilTime
 internal import Cron
 
 /// Makes the jobs of a schedule: cron expressions, bounds, first and last runs.
@@ -196,12 +196,14 @@ struct JobBuilder {
         return Part(text: part.text, first: part.first, last: min(last, part.last ?? last))
     }
 
-    // MARK: Text
+    private func rfc3339(_ instant: Instant) -> String { JobConfiguration.text(of: instant, in: schedule.zone) }
+}
 
+extension JobConfiguration {
     /// Documented: schedule-language 1: the numeric offset of the zone at that date, `Z` only in UTC.
-    private func rfc3339(_ instant: Instant) -> String {
-        let offset = schedule.zone.offsetSeconds(at: instant)
+    package static func text(of instant: Instant, in zone: Zone) -> String {
+        let offset = zone.offsetSeconds(at: instant)
         let text = instant.rfc3339(offsetSeconds: offset)
-        return offset == 0 && schedule.zone != .utc && text.hasSuffix("Z") ? text.dropLast() + "+00:00" : text
+        return offset == 0 && zone != .utc && text.hasSuffix("Z") ? text.dropLast() + "+00:00" : text
     }
 }

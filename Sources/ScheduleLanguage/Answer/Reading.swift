@@ -9,10 +9,14 @@ public struct Reading: Hashable, Sendable {
 }
 
 /// Returns the prompt's time phrases with their meanings, in prompt order.
-public func readings(of prompt: String) -> [Reading] { readings(of: prompt, misreadsDates: false) }
+public func readings(of prompt: String) -> [Reading] { readings(in: ReadPrompt(prompt)) }
 
-package func readings(of prompt: String, misreadsDates: Bool) -> [Reading] {
-    let read = ReadPrompt(prompt, misreadsDates: misreadsDates)
+/// Returns the same, with the abbreviations of the request's zone.
+package func readings(for request: ScheduleRequest) -> [Reading] {
+    readings(in: ReadPrompt(request.prompt, ownZones: request.ownZones))
+}
+
+private func readings(in read: ReadPrompt) -> [Reading] {
     let fragments = (try? Attributes(reader: read.reader, fragments: read.fragments).settled()) ?? read.fragments
     return fragments.compactMap { fragment in
         guard let source = read.reader.source(of: fragment.range), let means = fragment.kind.means else { return nil }

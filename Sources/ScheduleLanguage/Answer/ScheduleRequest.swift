@@ -14,8 +14,6 @@ public struct ScheduleRequest: Sendable {
     public var now: Instant
     /// Whether `metadata` shall say which words were read as what.
     public var explain: Bool
-    /// This is false only in the replay of a recording of version 0.7.0 or earlier.
-    package var relatesBounds = true
 
     public init(
         prompt: String, purposes: [String] = [], events: [String] = [], recipients: [String] = [],
@@ -36,4 +34,17 @@ public struct ScheduleRequest: Sendable {
     public static let maximumPromptBytes = 160
 
     var today: CivilDate { zone.civil(at: now).date }
+
+    /// The request's zone by those of its abbreviations that usually stand for another time, such as MST in Phoenix.
+    /// GMT is UTC even in London.
+    var ownZones: [String: String] {
+        let year = [0, 120, 240].map { now + .days($0) }
+        return year.reduce(into: [:]) { zones, instant in
+            let name = zone.abbreviation(at: instant).lowercased()
+            guard let usual = ZoneNames.abbreviations[name].flatMap(Zone.init(identifier:)), usual != .utc else {
+                return
+            }
+            if year.map(usual.offsetSeconds) != year.map(zone.offsetSeconds) { zones[name] = zone.identifier }
+        }
+    }
 }

@@ -14,7 +14,8 @@ extension Wording {
     }
 
     private func subject(in range: Range<Int>) -> String? {
-        let pieces = range.split { utterance.taken[$0] || isDeliveryPhrase($0) }.compactMap(text).map(Self.trimmed)
+        let pieces = range.split { utterance.taken[$0] || isDeliveryPhrase($0) || introducesTime($0) }
+            .compactMap(text).map(Self.trimmed)
         let subject = Self.trimmed(pieces.filter { !$0.isEmpty }.joined(separator: " "))
         return subject.isEmpty ? nil : subject.prefix(1).uppercased() + subject.dropFirst()
     }
@@ -27,6 +28,13 @@ extension Wording {
         for index in verb..<reader.count
         where !utterance.taken[index] && reader.isWord(index, "to about that of regarding") { return index + 1 }
         return reader.skipping(verb + 1, "me us him her them everyone")
+    }
+
+    /// "*by* 4pm", "*by* Friday"; not "stop *by* at 4pm"
+    private func introducesTime(_ index: Int) -> Bool {
+        reader.word(index) == "by" && !reader.isWord(index + 1, "at on every each around")
+            && !reader.isWord(index - 1, "stop drop come swing pop")
+            && fragments.contains { $0.range.lowerBound == index + 1 && ($0.kind.isClock || $0.kind.isNamedDay) }
     }
 
     /// "by email", "via SMS", "on Slack", "in #general".

@@ -77,7 +77,9 @@ struct Background {
             return .dates([CalendarDay(month: event.month, day: day, year: event.year)], isYearly: false)
         // "the call at 3pm, remind me at 2:45" means 2:45pm.
         default:
-            guard let clock, let own = kind.clock, own.reading == .face else { return kind }
+            guard let clock, let own = kind.clock, own.isAmbiguous else { return kind }
+            // "the train at 7:12, warn me at 6:50"
+            if own.hour == 6, (7...11).contains(clock.hour) { return .times([own.am]) }
             return (try? ClockReading.distributed([own, clock])).map { .times([$0[0]]) } ?? kind
         }
     }

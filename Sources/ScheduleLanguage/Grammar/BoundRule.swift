@@ -47,12 +47,8 @@ extension Reader {
             }
         }
         guard point.day != nil || clock != nil else { return nil }
-        point.clock = try clock.map { clock throws(Refusal) in
-            if let part { return try ClockReading.applying(part, to: clock) }
-            // "every half hour until 4"
-            return isEnd && clock.reading == .face && clock.hour < 7
-                ? ClockReading.applying(isAfternoon: true, to: clock) : try ClockReading.alone(clock)
-        }
+        if let part, let written = clock { clock = try ClockReading.applying(part, to: written) }
+        (point.clock, point.part) = (clock, part)
         return (point, index)
     }
 

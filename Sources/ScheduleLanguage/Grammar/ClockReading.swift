@@ -1,4 +1,5 @@
 /// Resolves written times to 24-hour times, using am and pm, parts of the day, and the other times of a list.
+/// `HalfOfDay` decides those that remain.
 enum ClockReading {
     /// Applies am or pm. An impossible time, such as 13pm, gets an hour of 100 or more, so that `checked` rejects it.
     static func applying(isAfternoon: Bool, to clock: WrittenClock) -> WrittenClock {
@@ -49,7 +50,7 @@ enum ClockReading {
     /// Shares am and pm over a list: "6, 7 and 8 am", "1 and 4 pm", "9, 12 and 3pm", "8am and 5".
     static func distributed(_ clocks: [WrittenClock]) throws(Refusal) -> [WrittenClock] {
         guard clocks.contains(where: \.hasMeridiem) else {
-            if let clocks = overNoon(clocks) { return clocks }
+            if let clocks = try overNoon(clocks) { return clocks }
             return try ascending(wholeDay(clocks))
         }
         var result = clocks
@@ -65,15 +66,15 @@ enum ClockReading {
     }
 
     /// Resolves a list of bare hours that starts in the morning and continues past noon: "8, 12, 4 and 8 again", "at 9
-    /// and 3".
-    private static func overNoon(_ clocks: [WrittenClock]) -> [WrittenClock]? {
-        guard clocks.allSatisfy({ $0.reading == .face }), let first = clocks.first, first.hour > 6 else { return nil }
+    /// and 3". A time with minutes could also be on the 24-hour clock, so it needs clarification.
+    private static func overNoon(_ clocks: [WrittenClock]) throws(Refusal) -> [WrittenClock]? {
+        guard clocks.allSatisfy(\.isAmbiguous), let first = clocks.first, first.hour > 6 else { return nil }
         var result: [WrittenClock] = []
         for clock in clocks {
             let morning = applying(isAfternoon: clock.hour == 12, to: clock)
-            let afternoon = applying(isAfternoon: true, to: clock)
             let last = result.last?.minuteOfDay ?? -1
-            guard let next = [morning, afternoon].first(where: { $0.minuteOfDay > last }) else { return nil }
+            guard let next = [morning, clock.pm].first(where: { $0.minuteOfDay > last }) else { return nil }
+            if next.hour > 12, clock.reading == .asWritten { throw .ambiguousHour(clock.hour) }
             result.append(next)
         }
         return result.contains { $0.hour > 12 } ? result : nil
@@ -87,8 +88,7 @@ enum ClockReading {
         return clocks.map { WrittenClock(hour: $0.hour, minute: $0.minute, second: $0.second) }
     }
 
-    /// Asks for clarification if a time repeats or goes backwards, because it may mean the afternoon: "8:30, 12:30 and
-    /// 5:30".
+    /// Asks for clarification if a time repeats or goes backwards, because it may mean the afternoon: "5:30 and 2:30".
     private static func ascending(_ clocks: [WrittenClock]) throws(Refusal) -> [WrittenClock] {
         for (before, clock) in zip(clocks, clocks.dropFirst())
         where before.minuteOfDay == clock.minuteOfDay && clock.reading != .exact
@@ -103,7 +103,7 @@ enum ClockReading {
     /// Chooses am or pm so that `clock` comes before `known`, preferring the same half of the day.
     private static func before(_ known: WrittenClock, _ clock: WrittenClock) -> WrittenClock {
         // "12:00 and midnight"
-        if clock.hour == 12, known.minuteOfDay == 0 { return applying(isAfternoon: true, to: clock) }
+        if clock.hour == 12, known.minuteOfDay == 0 { return clock.pm }
         let same = applying(isAfternoon: known.hour >= 12, to: clock)
         let other = applying(isAfternoon: known.hour < 12, to: clock)
         return same.minuteOfDay < known.minuteOfDay || other.minuteOfDay > known.minuteOfDay ? same : other
@@ -111,51 +111,16 @@ enum ClockReading {
 
     /// Chooses am or pm so that `clock` comes after `known`. Throws if either could be meant.
     private static func behind(_ known: WrittenClock, _ clock: WrittenClock) throws(Refusal) -> WrittenClock {
-        let morning = applying(isAfternoon: false, to: clock)
-        let afternoon = applying(isAfternoon: true, to: clock)
+        let (morning, afternoon) = (clock.am, clock.pm)
         if known.hour < 12 { return morning.minuteOfDay > known.minuteOfDay ? morning : afternoon }
         guard clock.hour < 7 || clock.hour == 12, afternoon.minuteOfDay > known.minuteOfDay else {
             throw .ambiguousHour(clock.hour)
         }
         return afternoon
     }
+}
 
-    /// Resolves a time that has no context to decide between am and pm.
-    ///
-    /// Documented: schedule-language 3. The hours 7 to 11 are in the morning, 12 is noon, and 1 to 6 need
-    /// clarification. `3:15` is taken literally.
-    static func alone(_ clock: WrittenClock) throws(Refusal) -> WrittenClock {
-        var result = clock
-        if clock.reading == .face, (1...6).contains(clock.hour) { throw .ambiguousHour(clock.hour) }
-        result.reading = .exact
-        return result
-    }
-
-    /// Decides am and pm for the two ends: "9 to 5" is 9:00 to 17:00, "8 to 10 pm" is 20:00 to 22:00.
-    static func completed(_ from: WrittenClock, _ to: WrittenClock) throws(Refusal) -> (
-        from: WrittenClock, to: WrittenClock
-    ) {
-        var (first, last) = (from, to)
-        // "between 06 and 22"
-        if last.reading == .exact, !last.hasMeridiem, last.hour > 12, first.reading == .face { first.reading = .exact }
-        if first.reading == .face || (first.reading == .asWritten && last.hasMeridiem) {
-            if last.hasMeridiem {
-                let candidate = applying(isAfternoon: last.hour >= 12 || last.minuteOfDay == 0, to: first)
-                let other = applying(isAfternoon: false, to: first)
-                first = candidate.minuteOfDay < last.minuteOfDay || last.minuteOfDay == 0 ? candidate : other
-            } else {
-                first = try alone(first)
-            }
-        }
-        if last.reading == .face || (last.reading == .asWritten && first.hasMeridiem) {
-            let morning = applying(isAfternoon: false, to: last)
-            let afternoon = applying(isAfternoon: true, to: last)
-            last =
-                morning.minuteOfDay > first.minuteOfDay
-                ? morning : afternoon.minuteOfDay > first.minuteOfDay ? afternoon : morning
-        }
-        first.reading = .exact
-        last.reading = .exact
-        return (first, last)
-    }
+extension WrittenClock {
+    var am: WrittenClock { ClockReading.applying(isAfternoon: false, to: self) }
+    var pm: WrittenClock { ClockReading.applying(isAfternoon: true, to: self) }
 }

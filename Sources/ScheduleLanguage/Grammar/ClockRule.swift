@@ -25,6 +25,9 @@ extension Reader {
         return (try ClockReading.applying(part.part, to: checked), part.next)
     }
 
+    /// "wake me at 6", "alarm 6.40"
+    var isAlarm: Bool { mentions("wake alarm") }
+
     /// Returns true for "pm", false for "am" and nil for any other token.
     func meridiem(_ index: Int) -> Bool? { isWord(index, "am pm") ? word(index) == "pm" : nil }
 

@@ -70,7 +70,7 @@ extension Reader {
             let place = skipping(separated, "the")
             guard let day = dayOfMonth(place), !isWord(place + 1, "of"), self.month(place + 1) == nil else { break }
             // "starting June 1, 12 times"
-            if word(place + 1) == "times", !misreadsDates { break }
+            if word(place + 1) == "times" { break }
             numbers.append(day)
             next = place + 1
         }

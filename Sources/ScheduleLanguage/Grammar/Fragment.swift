@@ -244,6 +244,8 @@ indirect enum DayReference: Hashable, Sendable {
 struct BoundPoint: Hashable, Sendable {
     var day: DayReference?
     var clock: WrittenClock?
+    /// The night of "until 2am tonight".
+    var part: DayPart?
     /// "until", "through" include the day; "before" does not.
     var isInclusive = true
 }

@@ -47,7 +47,9 @@ extension Reader {
     /// Whether the number before `index` is a day, as in "on 25 May" but not in "on 25 May through June".
     private func endsDate(_ index: Int) -> Bool {
         let place = skipping(index, "of")
-        guard !misreadsDates, month(place) != nil, (1...31).contains(number(index - 1) ?? 0) else { return false }
+        guard (1...31).contains(number(index - 1) ?? 0) else { return false }
+        // "on the 25 of every month"
+        guard month(place) != nil else { return place > index && (place...place + 2).contains { unit($0) == .month } }
         let hasMoreMonths = (rangeSeparator(place + 1) ?? listSeparator(place + 1)).flatMap(month) != nil
         return place > index || !hasMoreMonths
     }

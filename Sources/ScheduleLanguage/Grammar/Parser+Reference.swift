@@ -16,8 +16,10 @@ extension Parser {
         // "14 days and 2 days before", "file it on 31 January and remind me a month before"
         guard !reader.isWord(start - 1, "and again also plus"), !reader.beginsAction(0..<start),
             found.amount.unit >= .day || fragments.count(where: \.kind.isClock) == 1,
-            let place = fragments.lastIndex(where: { $0.kind.earlier(by: found.amount) != nil }),
-            let kind = fragments[place].kind.earlier(by: found.amount, everyYear: reader.comesEvery(.year))
+            let place = fragments.lastIndex(where: { $0.kind.earlier(by: found.amount, isAlarm: reader.isAlarm) != nil }
+            ),
+            let kind = fragments[place].kind.earlier(
+                by: found.amount, everyYear: reader.comesEvery(.year), isAlarm: reader.isAlarm)
         else {
             guard let shifted = shiftedClocks(by: found.amount, upTo: found.next) else { throw .eventRelative }
             fragments = shifted
@@ -70,7 +72,7 @@ extension Parser {
         guard let changed = amount.unit >= .day ? 0 : time == nil ? nil : 1,
             time == nil || reader.word(start) != "the"
                 || kinds[1].clock?.reading == .exact && reader.partOfDay(start + 1) != nil,
-            let earlier = kinds[changed].earlier(by: amount)
+            let earlier = kinds[changed].earlier(by: amount, isAlarm: reader.isAlarm)
         else { throw .eventRelative }
         kinds[changed] = earlier
         if let part = reader.partOfDay(start + 1) { kinds.append(.dayPart(part)) }
@@ -83,7 +85,7 @@ extension Parser {
         guard reader.isWord(next, "each both"), amount.unit < .day else { return nil }
         var result = fragments
         for index in result.indices where result[index].kind.isClock {
-            guard let earlier = result[index].kind.earlier(by: amount) else { return nil }
+            guard let earlier = result[index].kind.earlier(by: amount, isAlarm: reader.isAlarm) else { return nil }
             result[index].kind = earlier
         }
         return result
@@ -265,14 +267,16 @@ extension Fragment.Kind {
     var repeatsWeekly: Bool { if case .days(let names) = self { names.repetition == .always } else { false } }
 
     /// Returns the day or time moved back by `amount`, or nil if this fragment cannot be moved.
-    fileprivate func earlier(by amount: Amount, everyYear: Bool = false) -> Fragment.Kind? {
+    fileprivate func earlier(by amount: Amount, everyYear: Bool = false, isAlarm: Bool) -> Fragment.Kind? {
         switch self {
-        case .times(let clocks):
-            guard clocks.count == 1, let clock = try? ClockReading.alone(clocks[0]), amount.unit < .day else {
-                return nil
-            }
+        case .times:
+            guard let clock, amount.unit < .day else { return nil }
+            // "coffee at 4:30, remind me 20 minutes before" has to say am or pm.
+            if clock.isAmbiguous, clock.hour <= 6, !isAlarm || clock.reading == .face { return nil }
             let minute = clock.minuteOfDay - amount.seconds / 60
-            return (0..<1440).contains(minute) ? .times([WrittenClock(hour: minute / 60, minute: minute % 60)]) : nil
+            var moved = WrittenClock(hour: minute / 60, minute: minute % 60)
+            if moved.hour > 6, clock.isAmbiguous { moved.reading = clock.reading }
+            return (0..<1440).contains(minute) ? .times([moved]) : nil
         // "our anniversary is on 8 August, remind me two weeks before every year"
         case .dates(let days, false) where days.count == 1 && everyYear && (.day ... .week).contains(amount.unit):
             let date = CivilDate(year: 2023, month: days[0].month, day: days[0].day)?.adding(

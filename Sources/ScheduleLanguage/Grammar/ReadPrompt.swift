@@ -11,19 +11,27 @@ final class ReadPrompt {
     private(set) lazy var reason = ClassificationReason.of(reader, fragments)
 
     convenience init(_ request: ScheduleRequest) {
-        self.init(request.prompt, today: request.today, misreadsDates: !request.relatesBounds)
+        self.init(request.prompt, today: request.today, ownZones: request.ownZones)
     }
 
-    init(_ text: String, today: CivilDate? = nil, misreadsDates: Bool = false) {
+    init(_ text: String, today: CivilDate? = nil, ownZones: [String: String] = [:]) {
         var tokens = Tokenizer.tokens(of: text)
-        written = Reader(tokens: tokens, misreadsDates: misreadsDates)
+        written = Reader(tokens: tokens, ownZones: ownZones)
         let found = Parser.fragments(written)
         let task = TaskPhrases(reader: written, fragments: found, today: today)
         for index in task.ranges.joined() { (tokens[index].kind, tokens[index].text) = (.opaque, "") }
-        reader = task.ranges.isEmpty ? written : Reader(tokens: tokens, misreadsDates: misreadsDates)
+        reader = task.ranges.isEmpty ? written : Reader(tokens: tokens, ownZones: ownZones)
         fragments =
             Background(reader: reader, fragments: task.ranges.isEmpty ? found : Parser.fragments(reader)).settled
         question = task.question
+    }
+
+    /// A "before June" that follows a part of the schedule.
+    var deadline: Deadline? {
+        let schedule = fragments.filter { !$0.isWeak && !$0.kind.isRefusal }.map(\.range)
+        return schedule.compactMap { reader.deadline($0.upperBound) }.first { found in
+            !schedule.contains { $0.contains(found.position) }
+        }
     }
 
     /// The reason not to schedule the prompt even if its time phrases are valid, or nil. A bare schedule counts as a

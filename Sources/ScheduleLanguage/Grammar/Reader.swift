@@ -19,12 +19,12 @@ struct Reader: Sendable {
     private let weekdays: [(day: Int, isPlural: Bool)?]
     /// The position of the last month name, or -1 if there is none.
     let lastMonth: Int
-    /// Whether "hourly on 25 May" and "June 1, 12 times" are read as in version 0.7.0, to replay its recordings.
-    let misreadsDates: Bool
+    /// See `ScheduleRequest.ownZones`.
+    let ownZones: [String: String]
 
-    init(tokens: [Token], misreadsDates: Bool) {
+    init(tokens: [Token], ownZones: [String: String] = [:]) {
         self.tokens = tokens
-        self.misreadsDates = misreadsDates
+        self.ownZones = ownZones
         var letters: [UInt8] = []
         starts = tokens.map { token in
             let start = letters.count

@@ -37,6 +37,12 @@ extension Reader {
         if isWord(index, "every each"), !word(index + 1).isEmpty, isWord(index + 2, "day night evening morning") {
             return (.unknownDays(quote(index + 1..<index + 3)), index + 3)
         }
+        // "pack lunches school nights"; not "drive to work nights" or "close the gym evenings"
+        if isWord(index, Self.kindsOfDay), isWord(index + 1, "days nights evenings afternoons mornings"),
+            !isWord(index - 1, Sentence.determiners), !isWord(index - 1, "to at from for about")
+        {
+            return (.unknownDays(quote(index..<index + 2)), index + 2)
+        }
         // "Could you move the Friday sync to Thursday?"
         if word(index) == "to", index > 1, weekday(index + 1) != nil || isClockToken(index + 1),
             mentions("move change shift reschedule postpone", in: 0..<index)
@@ -45,6 +51,9 @@ extension Reader {
         }
         return vague(index) ?? pastTime(index) ?? weekNumber(index) ?? eventTime(index)
     }
+
+    private static let kindsOfDay = WordSet(
+        "school work working office game match gym practice training bin trash garbage bath date market shift class")
 
     /// Cron has no field for the week of the year, so it cannot express "in week 12" or "of even weeks".
     private func weekNumber(_ start: Int) -> RefusalFound? {
@@ -158,7 +167,7 @@ extension Reader {
         if after(index, "very early|very late") != nil, partOfDay(index + 2) != nil { return (.vague, index + 3) }
         if word(index) == "at", ordinal(index + 1) == 1, word(index + 2) == "light" { return (.vague, index + 3) }
         // The months of a season ("in summer") depend on the country.
-        if isWord(index, "in next this every each during"), isWord(index + 1, "summer winter spring autumn"),
+        if isWord(index, "in next this every each during"), isWord(index + 1, Self.seasons),
             endsPhrase(index + 2)
         {
             return (.clarify("season_not_said", "Which months does the season have there? Name them."), index + 2)

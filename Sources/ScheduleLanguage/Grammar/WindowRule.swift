@@ -106,7 +106,7 @@ extension Reader {
         guard isWord(index, "after past before"), let found = try clock(index + 1, allowsBareHour: true) else {
             return nil
         }
-        let clock = try ClockReading.alone(found.clock)
+        let clock = found.clock
         return (word(index) == "before" ? Window(from: nil, to: clock) : Window(from: clock, to: nil), found.next)
     }
 }

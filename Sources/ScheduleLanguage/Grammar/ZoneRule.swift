@@ -67,7 +67,8 @@ extension Reader {
 
     /// `isExpected` is true after a time or a preposition.
     private func abbreviation(_ index: Int, isExpected: Bool) -> ZoneFound? {
-        guard let identifier = ZoneNames.abbreviations[word(index)] else { return nil }
+        guard let usual = ZoneNames.abbreviations[word(index)] else { return nil }
+        let identifier = ownZones[word(index)] ?? usual
         if isZoneNoun(index + 1) { return (identifier, afterZoneNoun(index + 1)) }
         guard !beginsOtherPhrase(index), isExpected || standsAlone(index) else { return nil }
         return (identifier, index + 1)

@@ -15,11 +15,7 @@ public struct Classification: Hashable, Sendable {
 ///
 /// The function is pure and never fails. It reads only the first 4096 bytes; the service's own limit for prompts is
 /// 160.
-public func classify(_ text: String) -> Classification { classify(text, misreadsDates: false) }
-
-package func classify(_ text: String, misreadsDates: Bool) -> Classification {
-    Classification(text: text, reason: ReadPrompt(text, misreadsDates: misreadsDates).reason)
-}
+public func classify(_ text: String) -> Classification { Classification(text: text, reason: ReadPrompt(text).reason) }
 
 /// Classifies a prompt and, if it is allowed, schedules it, as the real service does. The prompt is parsed only once.
 public func classifyAndSchedule(_ request: ScheduleRequest) -> (Classification, ScheduleAnswer?) {

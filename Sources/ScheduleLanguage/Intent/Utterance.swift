@@ -52,8 +52,11 @@ struct Utterance {
     /// Whether the verb books a time slot: "book the room", "schedule a meeting".
     var isBooking: Bool { verbIndex.map { reader.isWord($0, "book block reserve schedule plan meet have") } ?? false }
 
-    /// "wake me at 6", "alarm 6.40"
-    var isAlarm: Bool { reader.mentions("wake alarm") }
+    /// Whether a start has a clearer word than "from".
+    var saysStart: Bool { reader.mentions("starting starts start beginning begins begin commencing effective") }
+
+    /// Whether the task makes a morning hour doubtful.
+    var mentionsEvening: Bool { reader.mentions("dinner supper bed bedtime evening") }
 
     /// Whether the task is a daytime activity or message for people, unlike "clear /tmp on srv3".
     var isOfPeople: Bool {
@@ -62,7 +65,7 @@ struct Utterance {
                 || token.kind == .opaque && token.text.contains { "/_".contains($0) || $0.isNumber }
                     && !token.text.contains { "£$€%".contains($0) }
         }
-        return (verb == .reminder || verb == .other) && !isAlarm && !isTechnical
+        return (verb == .reminder || verb == .other) && !reader.isAlarm && !isTechnical
     }
 
     /// Whether words are left that belong to no schedule.

@@ -2,6 +2,32 @@ internal import CivilTime
 
 /// When a repeating schedule begins and ends.
 extension Interpreter {
+    /// "every hour starting tomorrow *at 9am*"
+    mutating func moveTimeToStart() throws(Refusal) {
+        guard frame.timeStep != nil, frame.times.count == 1, frame.dayParts.count <= 1, var start = frame.start,
+            start.clock == nil
+        else { return }
+        (start.clock, start.part) = (frame.times[0], frame.dayParts.first)
+        if let part = start.part { start.clock = try ClockReading.applying(part, to: frame.times[0]) }
+        (frame.start, frame.times, frame.dayParts) = (start, [], [])
+    }
+
+    /// Resolves am and pm in the start and the end. Without an interval, the start's time becomes that of the runs.
+    mutating func settleBounds() throws(Refusal) {
+        func day(_ point: BoundPoint) -> HalfOfDay.Day {
+            point.day == nil ? .unnamed : point.day == .today ? .today : .later
+        }
+        if frame.timeStep != nil, let start = frame.start, start.clock != nil {
+            let to = [nil, start.day].contains(frame.end?.day) ? frame.end?.clock : nil
+            let window = try halfOfDay.window(from: start.clock, to: to, on: day(start))
+            frame.start?.clock = window.from
+            if to != nil { frame.end?.clock = window.to }
+        }
+        guard var end = frame.end else { return }
+        end.clock = try halfOfDay.window(from: nil, to: end.clock, on: day(end)).to
+        frame.end = end
+    }
+
     func addBounds(to recurrence: inout Recurrence) throws(Refusal) {
         if let start = frame.start, let point = try startPoint(start) { recurrence.start = point }
         if let end = frame.end { recurrence.end = try endPoint(end, from: recurrence.start) }
@@ -42,10 +68,9 @@ extension Interpreter {
         guard frame.moments.count == 1, frame.start?.day == nil, frame.end?.day == nil else {
             throw .clarify("two_bounds", "An interval within a day and several days were said; say from when to when.")
         }
-        let day = frame.moments[0]
-        frame.moments = []
-        if frame.windows.isEmpty, frame.start?.clock != nil || frame.end?.clock != nil {
-            frame.windows = [Window(from: frame.start?.clock, to: frame.end?.clock)]
+        var day = frame.moments.removeFirst()
+        if let from = frame.windows.first?.from, fallsOnNextDay(from.minuteOfDay, of: day, frame.dayParts) {
+            day = try dayAfter(day)
         }
         frame.start = BoundPoint(day: day)
         frame.end = BoundPoint(day: day)
@@ -63,19 +88,11 @@ extension Interpreter {
 
     /// The last local time at which it may run.
     private func endPoint(_ point: BoundPoint, from start: CivilDateTime?) throws(Refusal) -> CivilDateTime? {
-        var date = calendar.today
-        if let day = point.day {
-            date = try asker.date(of: day, minute: nil)
-            // "from December 20 to January 5": the end is in the next year.
-            if let start, date < start.date, case .date(let written) = day, written.year == nil {
-                date = date.adding(months: 12)
-            }
-        } else if frame.windows.isEmpty, frame.start?.clock == nil, let clock = point.clock {
-            // "every 10 minutes until 6pm" ends today.
-            guard clock.minuteOfDay > calendar.minuteOfDay || clock.minuteOfDay == 0 else { throw .past }
-            if clock.minuteOfDay == 0 { date = date.adding(days: 1) }
-        } else {
-            return nil
+        guard let day = point.day else { return nil }
+        var date = try asker.date(of: day, minute: nil)
+        // "from December 20 to January 5": the end is in the next year.
+        if let start, date < start.date, case .date(let written) = day, written.year == nil {
+            date = date.adding(months: 12)
         }
         guard date >= calendar.today else { throw .past }
         if let clock = point.clock { return CivilDateTime(date: date, hour: clock.hour, minute: clock.minute) }

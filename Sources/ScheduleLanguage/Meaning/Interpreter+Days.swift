@@ -5,14 +5,10 @@ extension Interpreter {
     mutating func recurrence() throws(Refusal) -> Recurrence {
         moveBoundClock()
         let minutes = try minutesOfDay()
-        if relatesBounds {
-            try checkUnreadEnd()
-            try checkNightsOfWeekdays(firstMinute: minutes.minutes.min())
-            includeLastPeriod()
-            try dateEndFromStart()
-            try extendOvernightWindow()
-            try joinBegunRange(lastMinute: minutes.minutes.max())
-        }
+        try applyDeadline()
+        includeLastPeriod()
+        try dateBounds()
+        try joinBegunRange(lastMinute: minutes.minutes.max())
         var days = try dayPattern()
         try removeExceptions(from: &days)
         var recurrence = Recurrence(minutes: minutes, days: days)
@@ -20,6 +16,7 @@ extension Interpreter {
         // "once at the top of every hour"
         recurrence.runs = frame.runs == 1 ? nil : frame.runs
         try addBounds(to: &recurrence)
+        try carryPastMidnight(&recurrence)
         return recurrence
     }
 

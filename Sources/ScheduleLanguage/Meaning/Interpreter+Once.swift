@@ -44,7 +44,7 @@ extension Interpreter {
     }
 
     /// Returns the days to run on. The list is empty for a bare time, which `combined` places today or tomorrow.
-    private func references() throws(Refusal) -> [DayReference] {
+    private mutating func references() throws(Refusal) -> [DayReference] {
         if !frame.moments.isEmpty {
             // "on Saturday and Sunday this weekend"
             guard frame.days?.repetition != .single || frame.days?.single != nil else { throw .ambiguousDays }
@@ -60,15 +60,17 @@ extension Interpreter {
     }
 
     /// Drops the days of "daily, December 28-31" that are over, if the last is still to come.
-    private func restOfRange(_ days: [DayReference]) throws(Refusal) -> [DayReference] {
+    private mutating func restOfRange(_ days: [DayReference]) throws(Refusal) -> [DayReference] {
         let isRange = zip(frame.dates, frame.dates.dropFirst()).allSatisfy {
             $0.month == $1.month && $0.day + 1 == $1.day
         }
-        guard relatesBounds, frame.dayStep == .day, isRange else { return days }
+        guard frame.dayStep == .day, isRange else { return days }
         var reader = self
         let minute = try reader.clockMinutes().max()
         let dates = try days.map { day throws(Refusal) in try asker.date(of: day, minute: minute) }
-        return zip(days, dates).filter { $1 <= dates[dates.count - 1] }.map(\.0)
+        let rest = zip(days, dates).filter { $1 <= dates[dates.count - 1] }.map(\.0)
+        if rest.count < days.count { notes.append("the range is assumed to have begun") }
+        return rest
     }
 
     /// "Friday, March 6" must be a Friday.
@@ -114,8 +116,8 @@ extension Interpreter {
     private mutating func combined(_ references: [DayReference]) throws(Refusal) -> [Instant] {
         // "The end of the week" defaults to 17:00, when work ends. The end of a month gets the usual default time.
         let isEndOfDay = references.contains { if case .endOf(.week, _) = $0 { true } else { false } }
-        let minutes = try clockMinutes(defaultMinute: isEndOfDay ? 17 * 60 : Self.defaultMinute)
-        let isTonight = frame.dayParts == [.night] || frame.dayParts == [.evening]
+        let day: HalfOfDay.Day = references.isEmpty ? .unnamed : references == [.today] ? .today : .later
+        let minutes = try clockMinutes(on: day, defaultMinute: isEndOfDay ? 17 * 60 : Self.defaultMinute)
         var result: [Instant] = []
         for minute in minutes {
             if references.isEmpty {
@@ -123,13 +125,13 @@ extension Interpreter {
                 result.append(try calendar.instant(date, minute: minute))
             }
             for reference in references {
-                // "Today at midnight" and "Friday night at 1am" fall on the next calendar day.
                 func isAfter(_ date: CivilDate) -> Bool {
-                    let isEnd = isTonight || reference == .today || date.month == 12 && date.day == 31
-                    return minute == 0 && isEnd || minute < 300 && frame.dayParts.contains(.night)
+                    let isNewYearsEve = date.month == 12 && date.day == 31
+                    return minute == 0 && isNewYearsEve || fallsOnNextDay(minute, of: reference, frame.dayParts)
                 }
-                let canBeOver = calendar.zone == asker.zone && !(relatesBounds && isAfter(asker.today))
+                let canBeOver = calendar.zone == asker.zone && !isAfter(asker.today)
                 let date = try asker.date(of: reference, minute: canBeOver ? minute : nil)
+                if minute == 0, !isAfter(date) { notes.append("midnight is assumed to be the start of \(date)") }
                 result.append(try calendar.instant(isAfter(date) ? date.adding(days: 1) : date, minute: minute))
             }
         }

@@ -8,7 +8,9 @@ extension Interpreter {
     static let defaultMinute = 9 * 60
 
     /// Returns the schedule's times as minutes since midnight, with am and pm resolved.
-    mutating func clockMinutes(defaultMinute: Int = Interpreter.defaultMinute) throws(Refusal) -> [Int] {
+    mutating func clockMinutes(
+        on day: HalfOfDay.Day = .recurring, defaultMinute: Int = Interpreter.defaultMinute
+    ) throws(Refusal) -> [Int] {
         if frame.times.isEmpty { return try dayPartMinutes(defaultMinute: defaultMinute) }
         if frame.times.contains(where: { $0.second != 0 }) { notes.append("approximate: the seconds are left out") }
         if let part = frame.dayParts.first {
@@ -21,28 +23,7 @@ extension Interpreter {
                 try ClockReading.applying(part, to: clock).minuteOfDay
             }
         }
-        return try frame.times.map { clock throws(Refusal) in try settled(clock).minuteOfDay }
-    }
-
-    /// Chooses am or pm for a time that has neither.
-    ///
-    /// Documented: schedule-language 3 allows either reading of the hours 1 to 6, or a request for clarification. For
-    /// reminders and other tasks of people, 1 to 5 are taken as the afternoon. Automated jobs run at any hour, so for
-    /// them `5:00` is taken literally.
-    private mutating func settled(_ clock: WrittenClock) throws(Refusal) -> WrittenClock {
-        guard clock.reading != .exact, (1...6).contains(clock.hour) else { return try ClockReading.alone(clock) }
-        let morning = ClockReading.applying(isAfternoon: false, to: clock)
-        let afternoon = ClockReading.applying(isAfternoon: true, to: clock)
-        let isToday = frame.moments == [.today]
-        if isToday, morning.minuteOfDay <= asker.minuteOfDay, afternoon.minuteOfDay > asker.minuteOfDay {
-            return afternoon
-        }
-        if utterance.isAlarm, clock.hour > 3 { return morning }
-        guard clock.hour < 6, utterance.verb == .reminder || utterance.isOfPeople else {
-            return try ClockReading.alone(clock)
-        }
-        notes.append("\(clock.hour) is assumed to be in the afternoon")
-        return afternoon
+        return try halfOfDay.times(frame.times, on: day).map(\.minuteOfDay)
     }
 
     private mutating func dayPartMinutes(defaultMinute: Int) throws(Refusal) -> [Int] {
@@ -95,12 +76,6 @@ extension Interpreter {
     /// Aligns an interval to the given times: "every 12 hours at 6am and 6pm", "every 8 hours at 7am".
     private mutating func phased(_ step: Amount) throws(Refusal) -> MinutesOfDay {
         let clocks = try clockMinutes()
-        if clocks.count == 1, frame.start?.day != nil, frame.start?.clock == nil {
-            // "every hour starting tomorrow at 9am"
-            frame.start?.clock = WrittenClock(hour: clocks[0] / 60, minute: clocks[0] % 60)
-            frame.times = []
-            return try steppedMinutes()
-        }
         let length = step.seconds / 60
         guard length >= 120, 1440 % length == 0, let first = clocks.first,
             clocks.allSatisfy({ $0 % length == first % length })
@@ -110,7 +85,7 @@ extension Interpreter {
 
     /// Returns every Nth minute, aligned to the clock. An interval that divides the day but not the hour is still
     /// exact, and becomes several cron expressions.
-    private func stepped(_ step: Amount) throws(Refusal) -> MinutesOfDay {
+    private mutating func stepped(_ step: Amount) throws(Refusal) -> MinutesOfDay {
         let minutes = step.seconds / 60
         if minutes % 60 == 0 { return try hourly(minutes / 60) }
         guard 1440 % minutes == 0 else { throw .inexact("every \(minutes) minutes") }
@@ -129,7 +104,7 @@ extension Interpreter {
     }
 
     /// Returns every Nth hour, counted from the start time or from midnight. By default the runs are on the hour.
-    private func hourly(_ hours: Int) throws(Refusal) -> MinutesOfDay {
+    private mutating func hourly(_ hours: Int) throws(Refusal) -> MinutesOfDay {
         guard hours > 0, hours <= 24, 24 % hours == 0 || (hours < 24 && windowStart != nil) else {
             throw .inexact("every \(hours) hours")
         }
@@ -137,10 +112,13 @@ extension Interpreter {
         let minutes = frame.minutes.isEmpty ? [start.minute] : frame.minutes
         let first = hours == 1 ? 0 : start.hour
         // Without an end, an interval that divides 24 hours wraps around the clock. Any other stops at midnight.
-        let isDated = frame.start?.day != nil && frame.windows.isEmpty
-        let length = hours == 1 || isDated ? 24 : windowLength ?? (24 % hours == 0 ? 24 : 24 - first)
+        let isBounded = frame.windows.isEmpty && (frame.end != nil || frame.runs != nil)
+        let length = hours == 1 || isBounded ? 24 : windowLength ?? (24 % hours == 0 ? 24 : 24 - first)
         // "every 5 hours from 20:00": midnight comes before the second run.
         guard 24 % hours == 0 || windowLength != nil || hours < length else { throw .inexact("every \(hours) hours") }
+        if 24 % hours != 0, frame.windows.isEmpty {
+            notes.append("approximate: every \(hours) hours, counted anew each day")
+        }
         return MinutesOfDay(
             stride(from: first, to: first + length, by: hours).flatMap { hour in minutes.map { hour % 24 * 60 + $0 } })
     }

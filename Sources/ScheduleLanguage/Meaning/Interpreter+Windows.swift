@@ -7,33 +7,36 @@ extension Interpreter {
     /// Documented: schedule-language 3. A window's end is exclusive for intervals under an hour, and inclusive for
     /// hourly ones.
     func within(_ minutes: MinutesOfDay) throws(Refusal) -> MinutesOfDay {
-        var windows = frame.windows
-        if windows.isEmpty, let start = frame.start?.clock, let step = frame.timeStep, frame.start?.day == nil,
-            frame.end?.clock != nil || step.unit < .hour || step.count == 1
-        {
-            windows = [Window(from: start, to: frame.end?.day == nil ? frame.end?.clock : nil)]
-        }
-        guard !windows.isEmpty else { return minutes }
-        let allowed = try windows.map(range)
+        guard !frame.windows.isEmpty else { return minutes }
+        let allowed = try frame.windows.map(range)
         let result = MinutesOfDay(minutes.minutes.filter { minute in allowed.contains { $0.contains(minute) } })
         guard !result.isEmpty else { throw .clarify("empty_window", "No run falls into that time of day.") }
         return result
     }
 
+    /// Makes a window of a start and an end without days, or of either if it applies to each of the schedule's days.
     /// "every 10 minutes until noon on weekdays" ends every day; "every 10 minutes until noon" ends today.
-    mutating func makeWindowOfEnd() {
-        guard frame.timeStep != nil, frame.windows.isEmpty, frame.start == nil, frame.moments.isEmpty,
-            frame.days.map({ $0.repetition != .single }) ?? (frame.dayStep != nil),
-            let end = frame.end, end.day == nil, let clock = end.clock
-        else { return }
-        frame.windows = [Window(from: nil, to: clock)]
-        frame.end = nil
+    mutating func makeWindowOfBounds() {
+        guard let step = frame.timeStep, frame.windows.isEmpty, frame.start?.day == nil else { return }
+        let window = Window(from: frame.start?.clock, to: frame.end?.day == nil ? frame.end?.clock : nil)
+        let hasDays = frame.hasDay || frame.period != nil || frame.exceptions.contains(where: \.isOfDays)
+        switch (window.from, window.to) {
+        case (_?, _?): break
+        case (nil, _?) where hasDays: break
+        // "daily, every 8 hours starting at 2pm" goes on through the night.
+        case (_?, nil) where frame.dayStep == .day && frame.period == nil && step.seconds >= 4 * 3600: return
+        case (_?, nil) where hasDays || !frame.minutes.isEmpty:
+            notes.append("a day's runs are assumed to end at midnight")
+        default: return
+        }
+        (frame.windows, frame.start) = ([window], nil)
+        if window.to != nil { frame.end = nil }
     }
 
-    /// Resolves am and pm in each window, from a named part of the day or else from the window's two ends.
+    /// Resolves am and pm in each window.
     mutating func settleWindows() throws(Refusal) {
-        for index in frame.windows.indices {
-            frame.windows[index] = try settled(frame.windows[index], part: frame.dayParts.first)
+        for (index, window) in frame.windows.enumerated() {
+            frame.windows[index] = try settled(window, part: frame.dayParts.first)
         }
         for index in frame.exceptions.indices {
             guard let window = frame.exceptions[index].window else { continue }
@@ -51,15 +54,14 @@ extension Interpreter {
         (frame.times, frame.windows) = ([from], [])
     }
 
-    private func settled(_ window: Window, part: DayPart?) throws(Refusal) -> Window {
+    private mutating func settled(_ window: Window, part: DayPart?) throws(Refusal) -> Window {
         var result = window
         if let part, frame.times.isEmpty, let from = window.from {
             result.from = try ClockReading.applying(part, to: from)
             result.from?.hasMeridiem = true
         }
-        if let from = result.from, let to = window.to {
-            (result.from, result.to) = try ClockReading.completed(from, to)
-        }
+        let day: HalfOfDay.Day = frame.moments.isEmpty ? .recurring : frame.moments == [.today] ? .today : .later
+        (result.from, result.to) = try halfOfDay.window(from: result.from, to: window.to, on: day)
         return result
     }
 
@@ -76,15 +78,14 @@ extension Interpreter {
     }
 
     /// Takes away hours: "except at noon", "except between 12 and 1".
-    func remove(_ exception: Exception, from minutes: inout MinutesOfDay) throws(Refusal) {
+    mutating func remove(_ exception: Exception, from minutes: inout MinutesOfDay) throws(Refusal) {
         if let window = exception.window, let from = window.from, let to = window.to {
             minutes = minutes.subtracting(.range(from: from.minuteOfDay, to: to.minuteOfDay))
         }
         for part in exception.parts {
             for minute in minutes.minutes { _ = try ClockReading.applying(part, to: WrittenClock(hour: minute / 60)) }
         }
-        for clock in exception.times {
-            let settled = try ClockReading.alone(clock)
+        for settled in try halfOfDay.times(exception.times, on: .recurring) {
             let length = frame.timeStep != nil && settled.minute == 0 ? 60 : 1
             minutes = minutes.subtracting(.range(from: settled.minuteOfDay, to: (settled.minuteOfDay + length) % 1440))
         }

@@ -7,8 +7,8 @@ struct Interpreter {
     let calendar: MomentCalendar
     /// The calendar in the request's zone. "Tomorrow" is resolved here even if the time is given in another zone.
     let asker: MomentCalendar
-    /// See `ScheduleRequest.relatesBounds`.
-    let relatesBounds: Bool
+    let deadline: Deadline?
+    lazy var halfOfDay = HalfOfDay(utterance: utterance, now: calendar.minuteOfDay)
     var notes: [String] = []
     var isDayAssumed = false
 
@@ -16,14 +16,17 @@ struct Interpreter {
         try makeStep()
         makePeriod()
         try checkFrame()
-        if relatesBounds { try checkEnds() }
-        makeWindowOfEnd()
-        try boundByMoment()
+        try checkEnds()
+        try moveTimeToStart()
+        makeWindowOfBounds()
         try settleWindows()
+        try settleBounds()
+        try boundByMoment()
         startEvent()
         let isRecurring = try self.isRecurring()
         let meaning: Meaning = isRecurring ? .recurring(try recurrence()) : .once(try instants())
-        return Schedule(meaning: meaning, zone: calendar.zone, notes: notes, isDayAssumed: isDayAssumed)
+        return Schedule(
+            meaning: meaning, zone: calendar.zone, notes: notes + halfOfDay.notes, isDayAssumed: isDayAssumed)
     }
 
     /// Converts "4 times an hour" and "at 20 past" to intervals, so that the same bounds and checks apply to them.

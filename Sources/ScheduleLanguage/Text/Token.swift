@@ -78,7 +78,7 @@ struct WrittenClock: Hashable, Sendable {
     enum Reading: Hashable, Sendable {
         /// The hour is unambiguous: it has am or pm, is in 24-hour form, or is a word such as "noon".
         case exact
-        /// A time such as `3:15`, which is taken literally unless the context implies the afternoon.
+        /// A time such as `3:15`, which could be am or pm, or be meant on the 24-hour clock.
         case asWritten
         /// An hour on a 12-hour clock face, as in `at 5`, which could be am or pm.
         case face
@@ -94,6 +94,9 @@ struct WrittenClock: Hashable, Sendable {
 
     /// Minutes since midnight.
     var minuteOfDay: Int { hour * 60 + minute }
+
+    /// Whether the time could be in either half of the day.
+    var isAmbiguous: Bool { reading != .exact && (1...12).contains(hour) }
 }
 
 /// A date and time as in ISO 8601; the offset is nil where none is written.

@@ -32,13 +32,11 @@ struct PromptEngine {
 
     /// At level 1.2 the classifier runs first, as on the real server. At 1.0 a bare schedule phrase is accepted.
     let classifiesFirst: Bool
-    let options: WorldOptions
 
     func generate(_ body: PromptBody, now: Instant, explain: Bool) -> Outcome {
-        var request = ScheduleRequest(
+        let request = ScheduleRequest(
             prompt: body.prompt, purposes: body.purposes, events: body.events, recipients: body.recipients,
             channels: body.channels, zone: body.zone, now: now, explain: explain)
-        request.relatesBounds = !options.usesOldRule(.promptBoundsAsWritten)
         guard classifiesFirst, body.isEnglish else { return outcome(schedule(request), body) }
         let (classification, answer) = classifyAndSchedule(request)
         return answer.map { outcome($0, body) } ?? .refused(Classified(classification))
@@ -55,7 +53,5 @@ struct PromptEngine {
         }
     }
 
-    static func classified(_ text: String, _ options: WorldOptions) -> Classified {
-        Classified(classify(text, misreadsDates: options.usesOldRule(.promptBoundsAsWritten)))
-    }
+    static func classified(_ text: String) -> Classified { Classified(classify(text)) }
 }

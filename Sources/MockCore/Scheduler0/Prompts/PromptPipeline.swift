@@ -52,11 +52,11 @@ struct PromptPipeline {
         if let problem { throw problem }
         // If the classifier is down, the prompt is accepted unclassified. Read in source: server-behaviour 10.1, row 8.
         let classifies = body.isEnglish && request.fault(.classifier) == nil
-        let engine = PromptEngine(
-            classifiesFirst: classifies && request.apiLevel == .v1_2, options: request.api.options)
+        let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
         let explain = request.call.header("X-Mock-Explain") == "1"
         let scripted = request.api.prompts.outcome(body.prompt, timezone: body.timezone)
-        switch try scripted ?? engine.generate(body, now: now(), explain: explain) {
+        let outcome = try scripted ?? engine.generate(body, now: now(), explain: explain)
+        switch scripted ?? request.call.recordedPrompt?.outcome(of: body, today: outcome) ?? outcome {
         case .refused(let classified):
             // Read in source: server-behaviour 10.6.
             try PromptLog.add(
@@ -131,7 +131,7 @@ struct PromptPipeline {
     /// level 1.2 use the routes under `/ai`, and at that level the classifier runs first.
     private func reportSkippedClassifier(_ body: PromptBody) {
         guard request.apiLevel == .v1_0, request.operation.id != Prompts.oldOperation else { return }
-        let classified = PromptEngine.classified(body.prompt, request.api.options)
+        let classified = PromptEngine.classified(body.prompt)
         guard classified.decision != "allow" else { return }
         request.api.differences.note(Difference.apiLevel, .status(422)) {
             Difference(

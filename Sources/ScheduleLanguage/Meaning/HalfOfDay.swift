@@ -1,0 +1,94 @@
+/// Decides in which half of the day an hour lies, if neither am or pm nor a part of the day says so. Times, windows,
+/// starts, ends and exceptions all follow these rules.
+///
+/// Documented: schedule-language 3.
+struct HalfOfDay {
+    /// The day on which the time falls.
+    enum Day {
+        case today
+        /// The prompt names none, so it is today or tomorrow.
+        case unnamed
+        case later
+        case recurring
+    }
+
+    let utterance: Utterance
+    /// The present minute of the day.
+    let now: Int
+    /// What has been assumed, for the job's metadata.
+    private(set) var notes: [String] = []
+
+    /// Without a day, an evening hour is meant if it comes within so many minutes.
+    private static let soon = 3 * 60
+
+    /// - Parameter length: The minutes of the window that begins at this time.
+    mutating func time(_ clock: WrittenClock, on day: Day, length: Int = 0) throws(Refusal) -> WrittenClock {
+        guard clock.isAmbiguous else { return clock }
+        let (morning, evening) = (clock.am.minuteOfDay + length, clock.pm.minuteOfDay + length)
+        if clock.hour == 12 { return day == .unnamed && now >= evening ? assuming(clock.pm) : clock.pm }
+        if day == .today, (morning..<evening).contains(now) { return clock.pm }
+        if utterance.reader.isAlarm, clock.hour > 3 { return clock.am }
+        let isSoon = day == .unnamed && (evening - Self.soon..<evening).contains(now)
+        if isSoon, clock.hour >= 6, utterance.verb != .job { return assuming(clock.pm) }
+        if clock.hour > 6 { return day == .recurring && !utterance.mentionsEvening ? clock.am : assuming(clock.am) }
+        let isPersonal = utterance.verb == .reminder || utterance.isOfPeople
+        if isPersonal, clock.hour < 6 { return assuming(clock.pm) }
+        // Only the 24-hour clock is left to decide, which jobs and timetables use. It always has minutes.
+        let isErrand = utterance.verb == .reminder || isPersonal && day != .recurring || utterance.mentionsEvening
+        guard clock.reading == .asWritten, !isErrand else { throw .ambiguousHour(clock.hour) }
+        return utterance.verb == .job ? clock.am : assuming(clock.am)
+    }
+
+    /// A list that has reached the afternoon stays there: "at 4 and 8".
+    mutating func times(_ clocks: [WrittenClock], on day: Day) throws(Refusal) -> [WrittenClock] {
+        var result: [WrittenClock] = []
+        for clock in clocks {
+            let goesOn = result.last.map { $0.hasMeridiem && $0.hour > 12 && $0.minuteOfDay < clock.pm.minuteOfDay }
+            result.append(clock.isAmbiguous && goesOn == true ? assuming(clock.pm) : try time(clock, on: day))
+        }
+        return result
+    }
+
+    /// A window is as short as its two times allow: "9 to 5" ends at 17:00, and "10 to 2am" begins at 22:00.
+    mutating func window(from: WrittenClock?, to: WrittenClock?, on day: Day) throws(Refusal) -> (
+        from: WrittenClock?, to: WrittenClock?
+    ) {
+        guard let from else { return (nil, to.map { end($0, on: day) }) }
+        guard let to else { return (try time(from, on: day), nil) }
+        guard to.isAmbiguous else {
+            guard from.isAmbiguous, to.hasMeridiem else { return (from, to) }
+            let isMorning = from.am.minutes(until: to) < from.pm.minutes(until: to)
+            return (isMorning ? from.am : from.pm, to)
+        }
+        let first = try time(from, on: day, length: from.minutes(until: to.next(after: from)))
+        let last = to.next(after: first)
+        // "18:00 to 8:00" is on the 24-hour clock.
+        guard from.hour > 12, !from.hasMeridiem, last.hour != to.hour else { return (first, last) }
+        guard to.reading == .asWritten else { throw .ambiguousHour(to.hour) }
+        return (first, assuming(WrittenClock(hour: to.hour, minute: to.minute)))
+    }
+
+    /// An end without a start closes a window that opens now, or in the morning of its day.
+    private mutating func end(_ clock: WrittenClock, on day: Day) -> WrittenClock {
+        guard clock.isAmbiguous else { return clock }
+        let opening = [.today, .unnamed].contains(day) ? now : 7 * 60 - 1
+        return assuming(clock.next(after: WrittenClock(hour: opening / 60, minute: opening % 60)))
+    }
+
+    private mutating func assuming(_ clock: WrittenClock) -> WrittenClock {
+        let part = clock.hour < 12 ? "in the morning" : clock.hour < 18 ? "in the afternoon" : "in the evening"
+        let meaning = [0: "midnight", 12: "noon"][clock.hour] ?? part
+        let note = "\((clock.hour + 11) % 12 + 1) is assumed to be \(meaning)"
+        if !notes.contains(note) { notes.append(note) }
+        return clock
+    }
+}
+
+extension WrittenClock {
+    /// The minutes until the clock next shows `other`, from 1 to 1440.
+    fileprivate func minutes(until other: WrittenClock) -> Int { (other.minuteOfDay - minuteOfDay + 2879) % 1440 + 1 }
+
+    fileprivate func next(after start: WrittenClock) -> WrittenClock {
+        start.minutes(until: am) < start.minutes(until: pm) ? am : pm
+    }
+}

@@ -1,0 +1,79 @@
+import CivilTime
+import ScheduleLanguage
+import Testing
+
+/// Which half of the day an hour means, and on which day it falls. The expected values are model-labelled.
+@Suite struct HourTests {
+    /// The present is a time on Wednesday, 10 February 2027, in UTC.
+    private func jobs(_ prompt: String, at time: String = "10:20", in zone: String = "UTC") throws -> [JobConfiguration]
+    {
+        let now = try #require(Instant(rfc3339: "2027-02-10T\(time):00Z"))
+        let request = ScheduleRequest(prompt: prompt, zone: try #require(Zone(identifier: zone)), now: now)
+        return if case .jobs(let jobs) = schedule(request) { jobs } else { [] }
+    }
+
+    /// A result has the cron expression, the day and time of the first and the last run, and whether there is a note.
+    @Test(arguments: [
+        ("remind me every day at 9", "10:20", "0 9 * * *, 11T09:00"),
+        ("wake me up at 6:45", "10:20", "11T06:45"),
+        ("run the backup every day at 3:15", "10:20", "15 3 * * *, 11T03:15"),
+        ("every hour from 22:00 to 4:00", "10:20", "0 0-4,22,23 * * *, 10T22:00"),
+        ("every hour from 18:00 to 8:00", "10:20", "0 0-8,18-23 * * *, 10T18:00, note"),
+        ("every hour from 9:00 to 5:00", "10:20", "0 9-17 * * *, 10T11:00"),
+        ("every hour from 10 to 2am", "10:20", "0 0-2,22,23 * * *, 10T22:00"),
+        ("remind me every hour from 1:00 to 5:00", "10:20", "0 13-17 * * *, 10T13:00, note"),
+        ("remind me to cook dinner at 6:30", "10:20", "asks"),
+        ("remind me to cook dinner at 6:30", "16:00", "10T18:30, note"),
+        ("remind me to cook dinner at 5:30", "10:20", "10T17:30, note"),
+        ("remind me to cook dinner every day at 7", "10:20", "0 7 * * *, 11T07:00, note"),
+        ("remind me at 7:45", "19:10", "10T19:45, note"),
+        ("remind me at 7:45", "10:20", "11T07:45, note"),
+        ("remind me today at 7:45", "19:10", "10T19:45"),
+        ("remind me every day at 4 and 8", "10:20", "0 16,20 * * *, 10T16:00, note"),
+        ("coffee with Ines at 4:30, remind me 20 minutes before", "10:20", "asks"),
+        ("every 4 hours starting at 6pm", "10:20", "0 2-23/4 * * *, 10T18:00, note"),
+        ("every hour starting at 9pm", "10:20", "0 * * * *, 10T21:00, note"),
+        ("every hour starting at 6am", "22:20", "0 * * * *, 11T06:00, note"),
+        ("every hour starting at 1am tonight", "22:20", "0 * * * *, 11T01:00"),
+        ("every 4 hours on weekdays starting at 9am", "10:20", "0 9-23/4 * * 1-5, 10T13:00, note"),
+        ("every hour until 2am", "22:20", "0 * * * *, 10T23:00, 11T02:00"),
+        ("every hour until 2am tonight", "22:20", "0 * * * *, 10T23:00, 11T02:00"),
+        ("every hour until 5:00", "10:20", "0 * * * *, 10T11:00, 10T17:00, note"),
+        ("every hour until 9am", "10:20", "asks"),
+        ("remind me every Friday night at 1am", "10:20", "0 1 * * 6, 13T01:00, note"),
+        ("remind me tonight at 2am", "00:30", "10T02:00"),
+        ("remind me to pack lunches school nights at 8pm", "10:20", "asks"),
+        ("remind me to walk the dog nights at 8pm", "10:20", "0 20 * * *, 10T20:00"),
+        ("every hour on the 25 of every month", "10:20", "0 * 25 * *, 25T00:00"),
+    ])
+    func theRunsOfAPrompt(prompt: String, time: String, expected: String) throws {
+        let results = try jobs(prompt, at: time).map { job in
+            let dates = [job.nextRunAt, job.endDate].map { $0.map { String($0.dropFirst(8).prefix(8)) } }
+            let runs = job.recurrence == .none ? [dates[0]] : [job.cronExpression] + dates
+            return (runs + [job.metadata.isEmpty ? nil : "note"]).compactMap(\.self).joined(separator: ", ")
+        }
+        #expect(results == (expected == "asks" ? [] : [expected]))
+    }
+
+    @Test(arguments: [
+        ("from December 1 to March 20", "the range is assumed to have begun on 2026-12-01"),
+        ("from December 1 to March 1", "the start is assumed to be on 2027-12-01"),
+    ])
+    func theYearOfARangeThatHasBegunIsNoted(range: String, note: String) throws {
+        #expect(try jobs("every day at 9am \(range)").first?.metadata.map(\.value) == [note])
+    }
+
+    @Test(arguments: [
+        ("MST", "America/Phoenix", "America/Phoenix"), ("IST", "Europe/Dublin", "Europe/Dublin"),
+        ("CST", "Asia/Shanghai", "Asia/Shanghai"), ("MST", "America/Chicago", "America/Denver"),
+        ("GMT", "Europe/London", "UTC"),
+    ])
+    func anAbbreviationIsThatOfTheRequestsZone(name: String, zone: String, expected: String) throws {
+        #expect(try jobs("every day at 9am \(name)", in: zone).first?.timezone == expected)
+    }
+
+    @Test(arguments: [("submit timesheets every Friday by 4pm", "Submit timesheets"), ("stop by at 4pm", "Stop by")])
+    func byBelongsToItsTime(task: String, subject: String) throws {
+        #expect(try jobs("remind us to \(task)").first?.subject == subject)
+    }
+}
