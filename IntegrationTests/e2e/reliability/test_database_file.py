@@ -46,3 +46,14 @@ def test_no_write_to_a_lost_file_is_acknowledged(tmp_path, loss):
         ]:
             assert api(server, *request).status_code >= 500, request
         assert len(server.world().state()["jobs"]) == 1
+
+
+def test_a_server_that_has_lost_its_file_is_unhealthy(cli, tmp_path):
+    def health():
+        codes = [cli("healthcheck", "--url", server.url, *flags).returncode for flags in ([], ["--ignore-faults"])]
+        return [api(server, "GET", "/__admin/health").status_code, *codes]
+
+    with Server(database=tmp_path / "dev.db") as server:
+        assert health() == [200, 0, 0]
+        (tmp_path / "dev.db").unlink()
+        assert health() == [503, 1, 1]

@@ -89,6 +89,8 @@ public final class World {
     /// See `Engine.generation`.
     package var generation: Int { engine.generation }
 
+    package var hasLostDatabase: Bool { engine.store.lostFileError != nil }
+
     /// Moves the write-ahead log into the database file and closes it.
     package func closeDatabase() throws { try engine.store.close() }
 

@@ -15,6 +15,7 @@ extension Database {
     /// room for a long log and its copy.
     func useLog() throws {
         try script("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL")
+        hasLog = try count("SELECT journal_mode = 'wal' FROM pragma_journal_mode") == 1
         // Apple's SQLite would keep the log's files after the last connection has closed.
         var keepsFiles: CInt = 0
         sqlite3_file_control(connection, "main", SQLITE_FCNTL_PERSIST_WAL, &keepsFiles)

@@ -12,13 +12,14 @@ extension Database {
     /// From now on, a commit fails if the file or its write-ahead log is gone.
     func refuseCommitsToLostFile() {
         sqlite3_commit_hook(
-            connection, { Database.lostFile(of: OpaquePointer($0)) == nil ? 0 : 1 }, UnsafeMutableRawPointer(connection)
-        )
+            connection,
+            { $0.flatMap { Unmanaged<Database>.fromOpaque($0).takeUnretainedValue().lostFile } == nil ? 0 : 1 },
+            Unmanaged.passUnretained(self).toOpaque())
     }
 
-    /// Nil while the files are in place. Read it only on a database that has a write-ahead log.
+    /// Nil while the files are in place.
     var lostFileError: DatabaseError? {
-        Self.lostFile(of: connection).map { path in
+        lostFile.map { path in
             DatabaseError(
                 code: sqlite3_refused_commit,
                 message: "\(path) was deleted, moved or replaced while the server was running, so no write can be "
@@ -26,7 +27,7 @@ extension Database {
         }
     }
 
-    private static func lostFile(of connection: OpaquePointer?) -> String? {
+    private var lostFile: String? {
         guard let path = sqlite3_db_filename(connection, "main").map({ String(cString: $0) }), !path.isEmpty else {
             return nil
         }
@@ -34,7 +35,7 @@ extension Database {
         sqlite3_file_control(connection, "main", SQLITE_FCNTL_HAS_MOVED, &hasMoved)
         if hasMoved != 0 { return path }
         let log = "\(path)-wal"
-        return access(log, F_OK) != 0 && errno == ENOENT ? log : nil
+        return hasLog && access(log, F_OK) != 0 && errno == ENOENT ? log : nil
     }
 }
 

@@ -13,6 +13,8 @@ package final class Database {
     let memory: MemoryFile?
     private var statements: [String: OpaquePointer] = [:]
     var refusesWrites = false
+    /// Whether the file has a write-ahead log, which some file systems do not support.
+    var hasLog = false
 
     /// Opens the file at `path`. With write access, a missing file is created.
     package convenience init(path: String, _ access: Access = .readWrite) throws {

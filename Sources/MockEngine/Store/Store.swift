@@ -44,7 +44,7 @@ package final class Store {
     /// Why a database could not be opened, without the SQL.
     package static func reason(_ error: any Error) -> String { (error as? DatabaseError)?.message ?? "\(error)" }
 
-    private var lostFileError: DatabaseError? { isInMemory ? nil : connection?.lostFileError }
+    package var lostFileError: DatabaseError? { isInMemory ? nil : connection?.lostFileError }
 
     package var schema: Schema { blank.schema }
 

@@ -15,6 +15,7 @@ enum AdminProblem {
     case unknownAuthority
     case stopping
     case dropped
+    case lostDatabase
 
     var response: HTTPResponse {
         let body: JSON = ["error": .string(message.error), "hint": .string(message.hint)]
@@ -35,7 +36,7 @@ enum AdminProblem {
         case .unknownWorld, .badWorldName, .noTLS: 404
         case .defaultWorld, .noAdvance, .unknownAuthority: 409
         case .dropped: 410
-        case .stopping: 503
+        case .stopping, .lostDatabase: 503
         }
     }
 
@@ -69,6 +70,11 @@ enum AdminProblem {
         case .unknownAuthority:
             ("the file of --tls-cert has no root certificate", "append that of your authority to the file")
         case .dropped: ("the world was deleted", "the next request to it creates it again")
+        case .lostDatabase:
+            (
+                "the database file was deleted, moved or replaced",
+                "save the data with GET /__admin/state, and then restart the server"
+            )
         case .stopping: ("the server is stopping", "start it again")
         }
     }

@@ -4,8 +4,9 @@ import WireJSON
 
 /// The control calls about the server itself: its health, its worlds and their event streams.
 enum ServerControl {
-    static func health(_ context: ServerCall) -> HTTPResponse {
-        ControlResponse.json([
+    static func health(_ context: ServerCall) async -> HTTPResponse {
+        if let failure = await context.worlds.failedHealthCheck() { return failure }
+        return ControlResponse.json([
             "status": "ok", "version": .string(mockServerVersion),
             "uptimeSeconds": .int(context.worlds.clock.uptime.components.seconds),
         ])

@@ -51,7 +51,8 @@ struct Router: Sendable {
         case .sink(let name, let sink): return await callSink(PercentEncoding.decoded(sink), request, world: name)
         case .page(let file): return page(request) ?? file.response
         case .pageWithoutSlash: return page(request) ?? .moved(to: "\(request.path)/\(request.queryText)")
-        case .document: return showDocument(method: request.method)
+        // `healthcheck --ignore-faults` asks for the document, which needs no token.
+        case .document: return await worlds.failedHealthCheck() ?? showDocument(method: request.method)
         case .badWorld(let name): return AdminProblem.badWorldName(name).response
         case .nowhere(let name, let path): return await notFound(request.routed(to: path), world: name)
         }

@@ -198,6 +198,12 @@ final class Worlds: Sendable {
         for place in places { await place.world?.actor.stop(with: AdminProblem.stopping.response, isDeleted: false) }
     }
 
+    /// The response of the server's own health checks, if it can store no write.
+    func failedHealthCheck() async -> HTTPResponse? {
+        guard recipe.databasePath != nil, let world = find(.default) else { return nil }
+        return await world.withTurn { $0.world.hasLostDatabase } ? AdminProblem.lostDatabase.response : nil
+    }
+
     /// Called after the last request, so that the database file is complete without its write-ahead log.
     func closeDatabase() async {
         do { try await find(.default)?.withTurn { try $0.world.writeHeldOutcomes() } } catch {

@@ -5,6 +5,7 @@ enum Health {
     static let handlers: [String: Handler] = ["getHealth": check]
 
     private static func check(_ request: Request) throws -> HTTPResponse {
+        if request.api.engine.store.lostFileError != nil { throw Problem.databaseLost }
         var leader = (id: String(Raft.ownID), address: request.api.options.address)
         let state: String
         switch request.raft.role {

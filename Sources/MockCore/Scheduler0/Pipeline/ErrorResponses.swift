@@ -221,6 +221,7 @@ extension Problem {
     static func tokensExhausted(account: Int64) -> Problem {
         Problem(402, creditsExhausted.message, advice: .noTokens(account: account))
     }
+    static let databaseLost = Problem(503, "the mock's database file was deleted, moved or replaced")
     static let classifierDown = Problem(503, "intent classifier is not configured")
     static func localeUnsupported(_ locale: String, feature: String) -> Problem {
         Problem(400, "unsupported locale \(quoted(locale)): \(feature) currently only supports English (en*)")
