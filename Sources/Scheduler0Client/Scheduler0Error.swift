@@ -68,9 +68,14 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
 
     static let noLocation = "nowhere"
 
+    /// The ellipsis lets a report mask a secret that is cut there.
+    fileprivate static func excerpt(of body: [UInt8]) -> String {
+        String(decoding: body.prefix(300), as: UTF8.self) + (body.count > 300 ? "…" : "")
+    }
+
     static func unexpected(_ response: TransportResponse, _ reason: String) -> Scheduler0Error {
         .undecodable(
-            status: response.status, reason: reason, body: String(decoding: response.body.prefix(300), as: UTF8.self))
+            status: response.status, reason: reason, body: excerpt(of: response.body))
     }
 
     /// Returns this error with the task's ID added, if its case can carry one.
@@ -138,6 +143,6 @@ extension Scheduler0Error.Refusal {
         if let text = detail?.stringValue { return text }
         for key in ["message", "Message"] { if let text = detail?[key]?.stringValue { return text } }
         if let detail, !detail.isNull { return detail.text }
-        return String(decoding: body.prefix(300), as: UTF8.self)
+        return Scheduler0Error.excerpt(of: body)
     }
 }

@@ -1,11 +1,12 @@
 import CivilTime
 import MockServer
 import Scheduler0Client
+import Synchronization
 import WireJSON
 
 /// What a correct server may do differently from the mock.
 enum Variations {
-    static let all: [Mutation] = (others + reworded + running).map { $0.that(.passes) }
+    static let all: [Mutation] = (others + reworded + rewritten + running).map { $0.that(.passes) }
 
     private static let others: [Mutation] = [
         Mutation(
@@ -48,6 +49,48 @@ enum Variations {
                 json.edit("/data") { $0.stringValue == nil ? $0 : "no" }
                 response.body = json.serialized()
             })
+    }
+
+    private static let rewritten: [Mutation] = [
+        "isolation", "determinism", "prompt-log", "side-effects", "unknown-fields", "credentials", "consistency",
+        "ai-settings", "local-executors",
+    ].map { scenario in
+        let count = Counter()
+        return Mutation(
+            "every other response of \(scenario) is written differently", sees: scenario,
+            .response { call, response in
+                guard response.status == 200, var json = try? JSON.parse(response.body),
+                    count.next(call.request.url) % 2 == 0
+                else { return }
+                let isUnordered = ["listFeatures", "pullLocalExecutorJobs"].contains(call.operationID)
+                json.edit("/data") { rewrite($0, isUnordered: isUnordered) }
+                response.body = json.serialized()
+            })
+    }
+
+    private final class Counter: Sendable {
+        private let counts = Mutex<[String: Int]>([:])
+
+        func next(_ url: String) -> Int {
+            counts.withLock { counts in
+                counts[url, default: 0] += 1
+                return counts[url, default: 0]
+            }
+        }
+    }
+
+    /// Reverses members and unordered lists, omits a job's unset author, and gives `dateCreated` another offset.
+    private static func rewrite(_ value: JSON, isUnordered: Bool = false) -> JSON {
+        if let rows = value.arrayValue { return .array((isUnordered ? rows.reversed() : rows).map { rewrite($0) }) }
+        guard var object = value.objectValue else { return value }
+        if object["dateCreated"]?.stringValue != nil {
+            object["dateCreated"] = .string(date(of: value).rfc3339(offsetSeconds: 7200))
+        }
+        if object["timezone"] != .none, object["deletedBy"]?.isNull == true { object["deletedBy"] = .none }
+        let fields = object.members.reversed()
+        return .object(
+            JSONObject(
+                fields.map { ($0.key, rewrite($0.value, isUnordered: ["scopes", "features"].contains($0.key))) }))
     }
 
     private static let running: [Mutation] =

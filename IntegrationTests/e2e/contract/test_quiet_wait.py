@@ -7,6 +7,8 @@ from email.utils import format_datetime
 import pytest
 from support.cluster_stand_in import KEY, OPERATOR, envelope, gateway, mock, run
 
+from scheduler0_mock import Server
+
 pytestmark = pytest.mark.any_pytest
 
 START = datetime(2020, 1, 1, tzinfo=timezone.utc)
@@ -54,13 +56,45 @@ def test_a_run_that_gives_up_has_written_nothing(tmp_path, command):
     result, writes = against(busy, *command, tmp_path / "profile.json")
     assert (result.returncode, writes) == (2, [])
     assert "not quiet within 90 s" in result.stderr and '"running-jobs-are-requeued": false' in result.stderr
+    assert "--may-harm" not in result.stderr
 
 
 def test_may_harm_warns_and_goes_on():
     result, writes = against(busy, *CONTRACT, "--may-harm")
-    assert (result.returncode, writes[0]) == (0, 150) and "could end the node" in result.stdout
+    assert (result.returncode, writes[0]) == (0, 200) and "could end the node" in result.stdout
 
 
+@pytest.mark.parametrize("status", [500, 503, None])
+def test_a_dump_that_fails_for_a_moment_is_read_again(status):
+    failures = [status] * (1 if status else 3)
+
+    def briefly_failing(second):
+        if not failures:
+            return busy(second)
+        if not failures.pop():
+            raise ConnectionError
+        return envelope(status, "try later")
+
+    result, writes = against(briefly_failing, *CONTRACT)
+    assert (result.returncode, writes) == (2, []) and "may run only once" in result.stderr
+
+
+@pytest.mark.parametrize("status, code, text", [(500, 0, "could not be read"), (503, 2, "schedule-queue returns 503")])
+def test_a_dump_that_fails_until_the_limit(status, code, text):
+    result, writes = against(lambda _: envelope(status, "no"), *CONTRACT)
+    assert (result.returncode, bool(writes)) == (code, not code) and text in result.stderr
+
+
+@pytest.mark.parametrize("command", ["contract", "calibrate"])
+@pytest.mark.parametrize("login", [OPERATOR, KEY], ids=["operator", "key"])
+def test_a_server_that_is_still_starting_gets_no_verdict(command, login):
+    with Server() as server:
+        server.world().fault("leader-not-ready")
+        result = run(command, "--base-url", server.url, *login)
+    assert result.returncode == 2 and "takes no writes yet" in result.stderr, result.stdout + result.stderr
+
+
+@pytest.mark.slow
 def test_a_node_that_ends_during_the_wait_ends_the_run():
     def ended(_):
         raise ConnectionError

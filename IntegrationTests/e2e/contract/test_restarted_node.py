@@ -93,10 +93,8 @@ def test_the_user_can_go_on_anyway(cluster, tmp_path, profile, warns):
     [
         ("/jobs", 1, "another client"),
         ("/jobs", 2, "could not be measured"),
-        # The wait reads this dump first, and then the measurement.
-        ("/cluster/dump/job-queues", 1, "another client"),
-        ("/cluster/dump/job-queues", 2, "may not be quiet"),
-        ("/cluster/dump/job-queues", 4, "could not be measured"),
+        # The wait repeats this one until it can be read.
+        ("/cluster/dump/job-queues", 2, "another client"),
     ],
 )
 def test_a_measurement_that_fails_is_repeated_and_then_reported(cluster, path, failures, message):

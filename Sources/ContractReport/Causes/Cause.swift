@@ -10,12 +10,15 @@ package struct Cause: Sendable, Hashable {
     /// The operation or check in which the problem occurred, or nil if it can affect any request at random. A baseline
     /// treats a known cause at a new place as a new violation.
     package let place: String?
-    /// The ID that releases up to 0.4.0 gave this cause.
+    /// The ID that earlier releases gave this cause.
     var formerID: String?
 
-    /// Whether a baseline means this cause by `listed`. The length of a list of IDs or dates changes from run to run.
+    /// Whether a baseline means this cause by `listed`. The length of a list of IDs or dates changes from run to run,
+    /// and so does a quoted row.
     func isListed(as listed: String) -> Bool {
-        func stem(_ id: String) -> Substring { id[..<(id.firstRange(of: "[#")?.upperBound ?? id.endIndex)] }
+        func stem(_ id: String) -> Substring {
+            id[..<(["[#", ": {\""].compactMap { id.firstRange(of: $0)?.upperBound }.min() ?? id.endIndex)]
+        }
         return [id, formerID].contains { $0.map(stem) == stem(listed) }
     }
 }
@@ -41,6 +44,11 @@ extension Finding {
         if let deviation { return ["habit \(deviation.row) \(deviation.sentence)"] }
         if let group { return [group] }
         if kind == .difference, let advice = summary?.advice { return ["\(cause.id): \(advice)"] }
+        // The suite meets a new field in each schema of its row.
+        if checkName != nil, fault == nil, let violation = violations.first, violation.keyword == "additionalProperties"
+        {
+            return [cause.id, violation.expected]
+        }
         guard let expectation, fault == nil, violations.isEmpty else { return [cause.id] }
         switch expectation.subject {
         case .message: return ["wording"]

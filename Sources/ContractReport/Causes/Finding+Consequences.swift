@@ -13,7 +13,7 @@ extension Finding {
         let hasWrongStatus = violations.contains { $0.location == .status }
         let isUnreadable = violations.contains { $0.location == .responseBody && $0.keyword == "content" }
         switch failed.subject {
-        case .secret, .message, .requestedRow: return false
+        case .secret, .message, .requestedRow, .otherRule: return false
         case .ownRows: return expectation?.subject == .ownRows
         case .status: return hasWrongStatus && Seriousness.of(failed.subject, status: status) != .exposure
         // A call with a 2xx fails only if its body cannot be decoded, which an unknown field does not cause.

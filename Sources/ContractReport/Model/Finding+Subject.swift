@@ -15,6 +15,8 @@ extension Finding.Expectation {
         case ownRows
         /// The response does not show this secret.
         case secret(String)
+        /// Another rule than the check's title states, which the check relies on.
+        case otherRule
         case other
     }
 

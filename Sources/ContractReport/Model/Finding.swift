@@ -22,7 +22,7 @@ package struct Finding: Sendable, Hashable {
         /// For example, `status 200`.
         package var found: String
         package var subject = Subject.other
-        /// The wording of releases up to 0.4.0, if it differs. Their baselines identify the cause by it.
+        /// The wording of earlier releases, if it differs. Their baselines identify the cause by it.
         package var formerExpected: String?
         package var formerFound: String?
 

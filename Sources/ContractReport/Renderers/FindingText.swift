@@ -42,7 +42,7 @@ package struct FindingText {
             return nil
         }
         switch expectation.subject {
-        case .secret, .ownRows, .requestedRow: return nil
+        case .secret, .ownRows, .requestedRow, .otherRule: return nil
         case .message: return "a message is worded differently, with the right status"
         case .status, .success, .value, .other: return PlainText.oneLine(String(check.drop { $0 != " " }.dropFirst()))
         }

@@ -87,7 +87,10 @@ extension Finding {
                 location: $0.location, pointer: $0.pointer, keyword: $0.keyword, schemaPointer: $0.schemaPointer,
                 expected: $0.expected, found: mask.withoutRepetitions($0.found))
         }
-        if let expectation { result.expectation?.found = mask.withoutRepetitions(expectation.found) }
+        if let expectation {
+            result.expectation?.expected = mask.withoutRepetitions(expectation.expected)
+            result.expectation?.found = mask.withoutRepetitions(expectation.found)
+        }
         if case .redirect(let place) = fault { result.fault = .redirect(to: mask.withoutRepetitions(place)) }
         return result
     }

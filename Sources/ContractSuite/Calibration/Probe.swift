@@ -106,7 +106,8 @@ extension RawResponse {
         guard status >= 300 || reportsFailure, !body.isEmpty else { return "\(status)" }
         let message = (json?["data"] ?? json?["message"] ?? json?["error"])?.text ?? text
         let flag = status < 300 ? " with success false and" : ""
-        return "\(status)\(flag) \(message.prefix(80))\(message.count > 80 ? "…" : "")"
+        let masked = source.map { ExchangeMask($0.exchange).masked(message) } ?? SecretMask.masked(text: message)
+        return "\(status)\(flag) \(PlainText.short(masked, 81))"
     }
 
     /// Decides a quirk by which pattern this response matches. `request` describes the request for the report.

@@ -21,8 +21,10 @@ extension TestContext {
         _ found: Value, _ expected: Value, _ what: String, about subject: Finding.Expectation.Subject? = nil
     ) throws(Mismatch) {
         guard found != expected else { return }
+        if let instant = (found as? Timestamp)?.instant, instant == (expected as? Timestamp)?.instant { return }
+        let name = expected is String && what.allSatisfy(\.isLetter) ? what : ""
         throw Mismatch(
-            expected: "\(what) \(ValueText.of(expected))", found: ValueText.of(found),
+            expected: "\(what) \(ValueText.of(expected, named: name))", found: ValueText.of(found, named: name),
             about: subject ?? .value(String(what.prefix { $0 != ":" })),
             formerExpected: "\(what) \(ValueText.former(expected))".replacing(author, with: Recorder.anyAuthor),
             formerFound: ValueText.former(found))
@@ -32,26 +34,6 @@ extension TestContext {
     /// other field.
     func expectField<Value: Equatable>(_ found: Value, _ expected: Value, _ name: String) {
         do { try expectEqual(found, expected, name) } catch { note(error) }
-    }
-
-    /// Expects `found` to have every field of `row`. The check goes on after a mismatch.
-    func compare(
-        _ found: JSON, _ row: JSON, _ expected: String, _ source: Recorder.Recorded?, except ignored: [String] = []
-    ) {
-        let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && !Self.agree(found[$0], row[$0]) }
-        let names = changed.joined(separator: ", ")
-        for field in changed {
-            note(
-                Mismatch(
-                    expected: "\(expected) (\(field))", found: "that \(names) changed", about: .value(names),
-                    source: source, formerExpected: expected))
-        }
-    }
-
-    /// An unset field can be absent, null or its type's empty value.
-    static func agree(_ first: JSON?, _ second: JSON?) -> Bool {
-        let unset: [JSON] = [.null, "", 0, false, []]
-        return first == second || unset.contains(first ?? .null) && unset.contains(second ?? .null)
     }
 
     func note(_ mismatch: Mismatch) {

@@ -21,7 +21,7 @@ extension TestContext {
     func jobs(ofTask id: String, by client: Scheduler0) async throws -> [Job] {
         let task = try await finishedTask(id, by: client)
         guard let made = try? JSONDecoder().decode([Job].self, from: Data(task.output.utf8)) else {
-            throw Mismatch(expected: "the jobs in the task's output", found: "\"\(task.output.prefix(200))\"")
+            throw Mismatch(expected: "the jobs in the task's output", found: "\"\(ValueText.of(task.output))\"")
         }
         return withStoredIDs(made)
     }

@@ -70,6 +70,17 @@ extension TestContext {
         }
     }
 
+    /// The runs in one state as the totals and the log count them, once the two agree or can lag no longer.
+    func totalAndLog(of state: ExecutionState) async throws -> (total: Int64, logged: Int64) {
+        try await counter {
+            let totals = try await client.getExecutionTotals()
+            let total = state == .success ? totals.success : state == .failed ? totals.failed : totals.scheduled
+            return try await (total: total, logged: client.listExecutions(.init(limit: 1, state: state)).total)
+        } until: {
+            $0.total == $0.logged
+        }
+    }
+
     /// Tries a comparison of two reads up to five times, because a job of the account may run between them.
     func despiteOtherRuns(_ compare: () async throws -> Void) async throws {
         for _ in 1..<5 {

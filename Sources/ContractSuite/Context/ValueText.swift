@@ -1,9 +1,14 @@
+import ContractReport
 import WireJSON
 
 /// Writes values for findings.
 enum ValueText {
-    /// The value as the API writes it, without Swift's type names.
-    static func of(_ value: Any) -> String { shortened(text(value, isNested: false)) }
+    /// The value as the API writes it, without Swift's type names. Its secrets are masked before it is shortened.
+    static func of(_ value: Any) -> String { of(value, named: "") }
+
+    static func of(_ value: Any, named name: String) -> String {
+        shortened(SecretMask.masked(text(value, isNested: false), of: name))
+    }
 
     /// The value as releases up to 0.4.0 wrote it. Their baselines identify a cause by this text.
     static func former(_ value: Any) -> String {

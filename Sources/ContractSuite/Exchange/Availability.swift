@@ -8,6 +8,16 @@ struct Availability: Sendable {
     private var refused: Set<String> = []
     /// A server without a model or a classifier returns 503 for these in every run.
     private var withoutModel: Set<String> = []
+    private var hasTakenWrite = false
+
+    static let noWrites = "the server takes no writes yet (503), as while it starts or elects a leader; try again later"
+
+    /// Whether the server itself has refused this write as unavailable, and has taken none before.
+    mutating func takesNoWrites(_ exchange: RecordedExchange) -> Bool {
+        guard ["POST", "PUT", "DELETE"].contains(exchange.method), !exchange.usesAI else { return false }
+        if (200..<300).contains(exchange.status ?? 0) { hasTakenWrite = true }
+        return exchange.status == 503 && !hasTakenWrite
+    }
 
     mutating func note(_ findings: [Finding]) {
         for finding in findings where finding.severity == .violation {

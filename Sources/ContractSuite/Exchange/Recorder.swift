@@ -54,6 +54,8 @@ final class Recorder: Transport {
         var hasStalledTask = false
         /// Whether the execution log has stayed empty, after which the suite waits for it only briefly.
         var hasStalledLog = false
+        /// Whether a counter has shown a write late, after which the suite lets counters settle.
+        var hasLaggingCounter = false
         var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()
@@ -73,6 +75,7 @@ final class Recorder: Transport {
     }
 
     let document: OpenAPIDocument
+    let builtInDocument: OpenAPIDocument
     let target: SuiteTarget
     let inner: any Transport
     let checker: ExchangeChecker
@@ -89,13 +92,15 @@ final class Recorder: Transport {
     var author: String { "\(Self.anyAuthor) \(runMark)" }
 
     init(
-        document: OpenAPIDocument, source: JSON?, target: SuiteTarget, options: SuiteOptions,
+        document: OpenAPIDocument, builtInDocument: OpenAPIDocument, source: JSON?, target: SuiteTarget,
+        options: SuiteOptions,
         wall: @escaping @Sendable () -> Instant
     ) {
         let startedAt = wall()
         self.wall = wall
         userAgent = options.userAgent
         self.document = document
+        self.builtInDocument = builtInDocument
         self.target = target
         inner = target.transport ?? HTTPTransport.shared
         checker = ExchangeChecker(document: document)

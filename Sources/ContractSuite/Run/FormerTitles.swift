@@ -25,6 +25,12 @@ package enum FormerTitles {
         "path-ids: removeAllFeaturesFromAccount returns 404 for an unknown id": [
             "removeFeatureFromAccount returns 404 for an unknown id"
         ],
+        "unknown-fields: updateCredential ignores an accountId in its body": [
+            "updateCredential ignores an unknown field"
+        ],
+        "unknown-fields: updateExecutor ignores an accountId in its body": ["updateExecutor ignores an unknown field"],
+        "unknown-fields: updateJob ignores an accountId in its body": ["updateJob ignores an unknown field"],
+        "unknown-fields: updateProject ignores an accountId in its body": ["updateProject ignores an unknown field"],
         "prompts: the old path classifies alike": ["a request is allowed, a question is not"],
         "backups: the progress shows a finished backup": [
             "the operator can make a backup and read its task", "an admin key can make a backup and read its task",

@@ -13,20 +13,23 @@ package struct Suite: Sendable {
     private let target: SuiteTarget
     private let options: SuiteOptions
     private let document: OpenAPIDocument
+    private let builtInDocument: OpenAPIDocument
     private let source: JSON?
     private let wall: @Sendable () -> Instant
 
     /// - Parameters:
     ///   - source: The document's JSON, for the coverage of response fields.
+    ///   - builtInDocument: Decides which fields are compared, if `document` may be the user's own.
     ///   - wall: Returns the current wall-clock time.
     package init(
         target: SuiteTarget, options: SuiteOptions = .init(), document: OpenAPIDocument, source: JSON? = nil,
-        wall: @escaping @Sendable () -> Instant
+        builtInDocument: OpenAPIDocument? = nil, wall: @escaping @Sendable () -> Instant
     ) {
         self.wall = wall
         self.target = target
         self.options = options
         self.document = document
+        self.builtInDocument = builtInDocument ?? document
         self.source = source
     }
 
@@ -97,7 +100,9 @@ package struct Suite: Sendable {
     package static let leftoverPrefix = "left on the server: "
 
     func session(_ progress: @escaping @Sendable (Check) -> Void) -> Session {
-        let recorder = Recorder(document: document, source: source, target: target, options: options, wall: wall)
+        let recorder = Recorder(
+            document: document, builtInDocument: builtInDocument, source: source, target: target, options: options,
+            wall: wall)
         return Session(recorder: recorder, options: options, progress: progress)
     }
 
@@ -136,6 +141,7 @@ package struct Suite: Sendable {
         recorder.beginCheck()
         do {
             callers = try await setup.callers(client, isAdmin: isAdmin)
+            if recorder.end == Availability.noWrites { throw Stop() }
             findings = recorder.endCheck().findings
         } catch let error as CouldNotRun {
             throw error

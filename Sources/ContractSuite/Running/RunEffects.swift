@@ -66,14 +66,14 @@ struct RunEffects {
     }
 
     /// - Parameter quota: Nil if the executions cannot be counted.
-    func checkUse(of quota: Quota?) async throws(Stop) {
+    func checkUse(of quota: Counter?) async throws(Stop) {
         try await test.check("each run uses an execution", "getExecutionCount") {
             guard let quota else {
                 throw test.skipped(because: "needs a single node, and an account of the suite's own")
             }
             // Runs go on between the reads, the log may be behind, and the real server charges for retries.
             let minimum = Int64(try await RunLog(of: timeline).runCount * 3 / 4)
-            let spent = try await quota.spent(atLeast: minimum)
+            let spent = try await quota.change { $0 >= minimum }
             func explains(_ log: RunLog) -> Bool { spent <= log.attemptCount * 5 / 4 }
             let log = try await test.pollLog({ try await RunLog(of: timeline) }, isEmpty: \.isEmpty, until: explains)
             try test.expect(

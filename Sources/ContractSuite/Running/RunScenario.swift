@@ -10,7 +10,7 @@ struct RunScenario: Sendable {
     private let jobs: [RunJobs: [Job]]
     private let log: RunLog
     /// Nil if the executions that the jobs use cannot be counted.
-    private let quota: Quota?
+    private let quota: Counter?
     private var test: TestContext { timeline.test }
 
     static let scenario = Scenario("runs", "jobs run when they are due, and only then") { test async throws(Stop) in
@@ -40,9 +40,9 @@ struct RunScenario: Sendable {
             ExecutorCreate(
                 name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadWebhook,
                 webhookMethod: "POST"))
-        var quota: Quota?
+        var quota: Counter?
         let (timeline, jobs) = try await Timeline.begin(test) {
-            quota = await Quota.ifCountable(test)
+            quota = await Counter.quotaIfCountable(test)
             return try await RunJobs.create(on: $0, executor: executor.id)
         }
         func isComplete(_ log: RunLog) -> Bool {

@@ -79,6 +79,6 @@ package final class WebhookInbox: Sendable {
             return "a body that is too large: \(request), Content-Length \(headers["Content-Length"] ?? "unknown")"
         }
         return
-            "a body of \(body.count) bytes that is not JSON: \(request) \(String(decoding: body.prefix(80), as: UTF8.self))"
+            "a body of \(body.count) bytes that is not JSON: \(request) \(ValueText.of(String(decoding: body, as: UTF8.self)))"
     }
 }

@@ -13,7 +13,7 @@ struct WebhookScenario: Sendable {
     let timeline: Timeline
     private let created: [WebhookJobs: [Job]]
     let executors: [WebhookJobs: Int64]
-    private let quota: Quota?
+    private let quota: Counter?
     var test: TestContext { timeline.test }
 
     static let scenario = Scenario("webhooks", "what webhooks contain, and their retries (needs --webhook-listen)") {
@@ -47,9 +47,9 @@ struct WebhookScenario: Sendable {
         }
         self.inbox = inbox
         self.executors = executors
-        var quota: Quota?
+        var quota: Counter?
         (timeline, created) = try await Timeline.begin(test) {
-            quota = await Quota.ifCountable(test)
+            quota = await Counter.quotaIfCountable(test)
             return try await WebhookJobs.create(on: $0, executors: executors, inbox)
         }
         self.quota = quota

@@ -8,8 +8,14 @@ import WireJSON
 /// It sends only GETs, and none is part of the report. Observed: observed 12 (G1 to G3).
 struct QuietWait {
     static let remedy =
-        "Run it while nobody uses the node, or with --may-harm. If the node is cured or does not have this fault, set "
+        "Run it while nobody uses the node. If the node is cured or does not have this fault, set "
         + "\"running-jobs-are-requeued\": false in the quirks of a profile file (see real-clusters.md)"
+
+    /// A dump that may be readable at the next try.
+    private struct Unavailable: Error {
+        let path: String
+        let status: Int?
+    }
 
     private let admin: Scheduler0
     private let recorder: Recorder
@@ -18,13 +24,16 @@ struct QuietWait {
     private var newestRow: Instant?
     /// The server's time.
     private var now: Instant
+    private var isRestarted = false
+    private var isOverdue = false
+    private var readablePaths: Set<String> = []
     private var unreadablePaths: Set<String> = []
 
     /// Call this before the run's first write.
     static func run(as admin: Scheduler0, _ session: Session) async throws(CouldNotRun) {
         guard session.options.guardsRestartedNode, !session.recorder.permissions.isMock else { return }
         var wait = QuietWait(admin, session)
-        if await wait.isRestartedNode() { try await wait.untilQuiet() }
+        try await wait.untilQuiet()
     }
 
     private init(_ admin: Scheduler0, _ session: Session) {
@@ -32,35 +41,44 @@ struct QuietWait {
         now = recorder.wall()
     }
 
-    private mutating func isRestartedNode() async -> Bool {
-        guard (try? await list("list-nodes"))?.count == 1, let rows = try? await list("dump/job-queues") else {
-            return false
-        }
-        return rows.contains { $0["version"]?.intValue ?? 0 > 1 }
-    }
-
     private mutating func untilQuiet() async throws(CouldNotRun) {
         let limit = max(options.timeout * 3, .seconds(90))
+        let text = TestContext.text(limit)
+        var obstacle = await read()
         let began = (onServer: now, here: ContinuousClock.now)
         var announced: Set<String> = []
-        while let obstacle = try await read() {
-            if max(.milliseconds((now - began.onServer).milliseconds), .now - began.here) >= limit {
-                let reason =
-                    "the node has been restarted, and was not quiet within \(TestContext.text(limit)): "
-                    + "\(obstacle.finding), so this run could end the node"
-                guard options.mayHarm else { throw CouldNotRun("\(reason). Nothing was written. \(Self.remedy)") }
+        while let (goal, finding) = obstacle {
+            if Task.isCancelled { throw CouldNotRun("interrupted") }
+            let node = isRestarted ? "the node has been restarted" : "the node may have been restarted"
+            if isOverdue {
+                let reason = "\(node), and was not quiet within \(text): \(finding), so this run could end the node"
+                guard options.mayHarm, finding != Pace.silence else {
+                    throw CouldNotRun("\(reason). Nothing was written. \(Self.remedy)")
+                }
                 return recorder.warn(reason, options)
             }
-            if announced.insert(obstacle.goal).inserted {
-                options.inform(
-                    "the node has been restarted; waiting \(obstacle.goal) (at most \(TestContext.text(limit)) in all)")
-            }
+            if announced.insert(goal).inserted { options.inform("\(node); waiting \(goal) (at most \(text) in all)") }
             try? await Task.sleep(for: .seconds(1))
+            isOverdue = max(.milliseconds((now - began.onServer).milliseconds), .now - began.here) >= limit
+            obstacle = await read()
         }
     }
 
-    /// Reads both dumps, and returns why the node is not quiet.
-    private mutating func read() async throws(CouldNotRun) -> NodeActivity.Obstacle? {
+    /// Returns what to wait for, and what to report if that does not come. It returns nil if the run may begin.
+    private mutating func read() async -> (goal: String, finding: String)? {
+        do {
+            return try await obstacle().map { ($0.goal, $0.finding) }
+        } catch {
+            let finding = error.status.map { "/cluster/\(error.path) returns \($0)" } ?? Pace.silence
+            return ("until /cluster/\(error.path) can be read", finding)
+        }
+    }
+
+    private mutating func obstacle() async throws(Unavailable) -> NodeActivity.Obstacle? {
+        if !isRestarted, try await list("list-nodes")?.count == 1, let rows = try await list("dump/job-queues") {
+            isRestarted = rows.contains { $0["version"]?.intValue ?? 0 > 1 }
+        }
+        guard isRestarted else { return nil }
         if let rows = try await dump("job-queues", id: "id", date: "dateCreated") { newestRow = rows.map(\.1).max() }
         if let queue = try await dump("schedule-queue", id: "jobId", date: "executionTime") {
             activity.note(queue, at: now)
@@ -69,7 +87,7 @@ struct QuietWait {
     }
 
     /// A dump that is missing or has another form stops nothing.
-    private mutating func dump(_ name: String, id: String, date: String) async throws(CouldNotRun) -> [(
+    private mutating func dump(_ name: String, id: String, date: String) async throws(Unavailable) -> [(
         Int64, Instant
     )]? {
         let rows = try await list("dump/\(name)")
@@ -86,24 +104,24 @@ struct QuietWait {
         recorder.warn("/cluster/\(path) could not be read, so a restarted node may not be quiet", options)
     }
 
-    /// Tries twice. It returns nil if the response is no list, and throws if there is none.
-    private mutating func list(_ path: String) async throws(CouldNotRun) -> [JSON]? {
+    /// Returns nil if the server clearly refuses the list, or has it in another form.
+    private mutating func list(_ path: String) async throws(Unavailable) -> [JSON]? {
         let request = TransportRequest(
             method: "GET", url: "\(admin.baseURL)/api/v1/cluster/\(path)", headers: RawCaller.client(admin).headers)
-        var status: Int?
-        for _ in 1...2 {
-            let response = try? await RawResponse(recorder.unrecorded(request, timeout: options.timeout))
-            if Task.isCancelled { throw CouldNotRun("interrupted") }
-            guard let response, recorder.end == nil else { continue }
-            status = response.status
-            guard response.status == 200, let data = response.json?["data"] else { continue }
-            now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
-            return data.isNull ? [] : data.arrayValue
+        guard let response = try? await RawResponse(recorder.once(request, timeout: options.timeout)) else {
+            throw Unavailable(path: path, status: nil)
         }
-        guard let status else {
-            throw CouldNotRun("\(admin.baseURL): \(recorder.end ?? Pace.silence) during the wait. Nothing was written")
+        now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
+        if [401, 403, 404, 405].contains(response.status) { return nil }
+        if response.status < 400 {
+            readablePaths.insert(path)
+            return response.json?["data"].flatMap { $0.isNull ? [] : $0.arrayValue }
         }
-        if status >= 500 { warnOnce(unreadable: path) }
+        // A dump that has failed throughout is broken, unless its status says to try again.
+        guard isOverdue, !readablePaths.contains(path), ![429, 502, 503, 504].contains(response.status) else {
+            throw Unavailable(path: path, status: response.status)
+        }
+        warnOnce(unreadable: path)
         return nil
     }
 }

@@ -24,6 +24,8 @@ struct RowGuard {
         /// For each account, the rows with ``RowID/unknown`` that were not found.
         fileprivate var unused: [String?: Set<RowID>] = [:]
 
+        /// The task whose output has named each job.
+        fileprivate var tasks: [RowID: Substring] = [:]
         /// The outputs of this run's backup tasks, which name the files.
         fileprivate var backups: [String] = []
         /// Whether a new row has stayed missing, after which the guard waits for no other.
@@ -39,7 +41,7 @@ struct RowGuard {
         func wasOwn(_ row: RowID) -> Bool { accounts[row] != nil }
 
         /// After a restore, the server can give the IDs of the lost rows to other people's.
-        mutating func noteRestore() { own = [:] }
+        mutating func noteRestore() { (own, tasks) = ([:], [:]) }
     }
 
     enum Verdict {
@@ -86,11 +88,17 @@ struct RowGuard {
         if response.data["service"] == "backup-database", let output = response.data["output"]?.stringValue {
             recorder.state.withLock { $0.guarded.backups.append(output) }
         }
-        for row in RowID.created(by: request, response) {
+        let rows = RowID.created(by: request, response)
+        let task = request.method == "GET" ? RowID.segments(of: request).last : nil
+        let source = task == nil ? "the server" : "a task's IDs do not lead to its jobs: its output"
+        for row in rows {
+            let earlier = recorder.state.withLock { $0.guarded.tasks[row] }
+            let isTaken = earlier ?? task != task || rows.count { $0 == row } > 1
             let verdict = await verdict(on: row, in: request.headers["X-Account-ID"], isNew: true)
             // Rows that cannot be read now are read before their first change.
             if verdict == .unreadable { return }
-            if verdict != .own { throw refusal(of: row, verdict) }
+            if verdict != .own || isTaken { throw refusal(of: row, verdict, by: source) }
+            recorder.state.withLock { $0.guarded.tasks[row] = task }
         }
     }
 
@@ -207,16 +215,17 @@ struct RowGuard {
         return RowReader(recorder: recorder, account: own.map { String($0) }, timeout: timeout)
     }
 
-    private func refusal(of row: RowID, _ verdict: Verdict) -> TransportError {
+    private func refusal(of row: RowID, _ verdict: Verdict, by source: String = "the server") -> TransportError {
         let found =
             switch verdict {
-            case .own, .foreign: "does not have this run's mark"
+            case .own: "is another job of this run"
+            case .foreign: "does not have this run's mark"
             case .missing: "does not exist"
             case .unreadable: "cannot be read"
             }
         return recorder.obstruct(
             cause: "a new row is not the suite's",
-            "the server named \(row) as a row that the suite had created, but it \(found); the suite left it alone",
+            "\(source) named \(row) as a row that the suite had created, but it \(found); the suite left it alone",
             advice: "check the ID in the response; this run's rows have \(recorder.runMark) in name or createdBy",
             expectation: .init(expected: "the ID of the new row", found: "\(row)", about: .ownRows))
     }

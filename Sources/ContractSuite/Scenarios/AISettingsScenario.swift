@@ -23,8 +23,11 @@ enum AISettingsScenario {
             try await settings(path, title, test)
         }
         try await test.check("the old path returns the same settings", "getAccountAISettings") {
-            try await test.expectEqual(
-                client.getAccountAISettings(), client.getAISettings(), "the same at the old path:")
+            try await test.expectSame("the same at the old path:", by: Comparison("/ai/settings", test)) {
+                try await client.getAISettings()
+            } and: {
+                try await client.getAccountAISettings()
+            }
         }
         try await typed(test)
         // A key cannot be removed, and the checks above need a provider without one.
@@ -35,9 +38,14 @@ enum AISettingsScenario {
             let body: JSON = ["openai_api_key": "first", "active_models": UpdatedFields.models]
             try test.expect(await elsewhere.raw("PUT", "/ai/settings", body), status: 200)
             let stored = try test.expect(await elsewhere.raw("GET", "/ai/settings"), status: 200).data
-            try test.expectEqual(stored["active_models"], UpdatedFields.models, "active_models")
+            try expectModels(UpdatedFields.models, in: stored, test)
         }
         try await UpdatedFields.aiSettings(elsewhere).check()
+    }
+
+    private static func expectModels(_ models: JSON, in settings: JSON, _ test: TestContext) throws {
+        if Comparison("/ai/settings", test)["active_models"].agree(settings["active_models"], models) { return }
+        try test.expectEqual(settings["active_models"], models, "active_models")
     }
 
     private static func settings(_ path: String, _ title: String, _ test: TestContext) async throws(Stop) {
@@ -54,8 +62,7 @@ enum AISettingsScenario {
                 try test.expect(try await test.raw("PUT", path, body), status: 200)
                 let read = try test.expect(try await test.raw("GET", path), status: 200).data
                 try test.expectEqual(read["openai_api_key"]?.stringValue, "•", "the key, masked:")
-                try test.expectEqual(
-                    read["active_models"], [["provider": "openai", "model": "gpt-4o"]], "active_models")
+                try expectModels(body.field("active_models"), in: read, test)
             }
         }
         for (name, model, word) in [

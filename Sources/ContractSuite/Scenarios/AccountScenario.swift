@@ -73,7 +73,9 @@ enum AccountScenario {
             try test.expectEqual(
                 try await admin.increaseExecutionCount(id, by: 500).newExecutionCount, before + 500, "newExecutionCount"
             )
-            let read = try await admin.getExecutionCount(id)
+            let read = try await test.counter({ try await admin.getExecutionCount(id) }) {
+                $0.executionCount == before + 500
+            }
             try test.expectEqual(read.executionCount, before + 500, "the count that was written:")
             try test.expectEqual(read.accountID, id, "accountId")
             let reset = try test.require(read.nextResetDate?.instant, "nextResetDate")
@@ -93,10 +95,12 @@ enum AccountScenario {
             if isNew { try test.expectEqual(before, 0, "tokens") }
             try test.expectEqual(try await admin.addAccountTokens(id, amount: 7).newBalance, before + 7, "newBalance")
             try test.expectEqual(try await admin.addAccountTokens(id, amount: 5).newBalance, before + 12, "newBalance")
-            try test.expectEqual(
-                try await admin.getAccountTokens(id).tokens, before + 12, "the tokens that were written:")
-            try test.expectEqual(
-                try await admin.getExecutionCount(id).tokens, before + 12, "the tokens beside the count:")
+            try await test.expectCounter(before + 12, "the tokens that were written:") {
+                try await admin.getAccountTokens(id).tokens
+            }
+            try await test.expectCounter(before + 12, "the tokens beside the count:") {
+                try await admin.getExecutionCount(id).tokens
+            }
             return before + 12
         }
         guard let balance else { return }
@@ -135,8 +139,10 @@ enum AccountScenario {
                 let before = try await values()
                 let response = try await test.raw(method, "/accounts/\(id)\(path)", body, as: .client(admin))
                 guard response.status < 300 else { throw test.skipped(because: "the request failed") }
+                try await test.letCountersSettle()
                 test.compare(
-                    try await values(), before, "the other values to stay", response.source, except: [changed])
+                    try await values(), before, by: Comparison(), "the other values to stay", response.source,
+                    except: [changed])
             }
         }
     }

@@ -90,7 +90,9 @@ enum BatchScenario {
             try test.expectEqual(stored.count, 3, "jobs in the output:")
         } catch { throw test.skippedForSetUp(error) }
         for name in ["spec", "data", "endDate", "retryMax", "timezoneOffset", "status"]
-        where stored[2][name] == stored[1][name] && !TestContext.agree(stored[2][name], stored[0][name]) {
+        where Comparison().agree(stored[2][name], stored[1][name])
+            && !Comparison().agree(stored[2][name], stored[0][name])
+        {
             test.expectField("that of the job before it", "as in a job of its own", name)
         }
     }

@@ -16,6 +16,7 @@ struct Bystander: Sendable {
         guard let admin = test.callers.admin, let accounts = test.callers.accounts else { return nil }
         return try await test.check("an account without rows can be read") {
             let caller = try await test.caller(in: accounts.account(for: .features), by: admin)
+            try await test.letCountersSettle()
             var bystander = Bystander(caller: caller, test: test)
             let now =
                 try await caller.client.getCredential(caller.credentialID).dateCreated?.instant ?? test.recorder.wall()
@@ -23,7 +24,9 @@ struct Bystander: Sendable {
                 let isList = operation.needsAccount && !operation.pathTemplate.contains("{")
                 guard isList || operation.pathTemplate.hasPrefix("/accounts/{id}") else { continue }
                 let path = operation.path(id: String(caller.account), around: now.rfc3339())
-                if let before = await bystander.reader.get(path), before.status == 200 {
+                if Comparison(path, test).isDeclared, let before = await bystander.reader.get(path),
+                    before.status == 200
+                {
                     bystander.reads.append((operation, path, before.data))
                 }
             }
@@ -40,11 +43,8 @@ struct Bystander: Sendable {
         for (operation, path, before) in reads {
             try await test.check("\(operation.id) does not count another account's \(subject)", operation.id) {
                 let client = operation.scope == .admin ? test.callers.admin ?? caller.client : caller.client
-                let after = try test.expect(await test.raw("GET", path, as: .client(client)), status: 200).data
-                let changed = (after.objectValue?.keys ?? []).filter { after[$0] != before[$0] }
-                try test.expect(
-                    changed.isEmpty, "no change in an account while only another one writes",
-                    found: "that \(changed.joined(separator: ", ")) changed", about: .ownRows)
+                let expected = "no change in an account while only another one writes"
+                try await test.expectUntouched(path, as: .client(client), since: before, expected, former: expected)
             }
         }
     }

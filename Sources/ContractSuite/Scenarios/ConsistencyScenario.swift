@@ -84,6 +84,10 @@ enum ConsistencyScenario {
             try test.expect(try await test.raw("GET", "/\(kind.collection)/\(id)"), status: 200).data
         }
         let (operation, change) = ("update\(kind.name)", kind.update.members[0])
+        let comparison = Comparison("/\(kind.collection)/\(id)", test)
+        func absent(from row: JSON, butIn other: JSON) -> [String] {
+            (other.objectValue?.keys ?? []).filter { row[$0] == .none }
+        }
         let result = try await test.check("\(operation) changes only the named row", operation) {
             let (before, otherBefore) = try await (read(id), read(other))
             let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
@@ -93,13 +97,15 @@ enum ConsistencyScenario {
             let list = test.recorder.last
             let after = try await read(id)
             try test.expectEqual(after[change.key]?.text, change.value.text, "the updated \(change.key)")
-            test.compare(try await read(other), otherBefore, "another row to stay unchanged", response.source)
+            test.compare(
+                try await read(other), otherBefore, by: comparison, "another row to stay unchanged", response.source)
             return (before: before, response: response, after: after, row: row, list: list)
         }
         guard let result else { return }
         try await test.check("\(operation) keeps the fields it does not name", operation) {
             test.compare(
-                result.after, result.before, "a partial update to keep the other fields", result.response.source,
+                result.after, result.before, by: comparison, "a partial update to keep the other fields",
+                result.response.source,
                 except: [change.key, "modifiedBy", "dateModified"])
         }
         try await test.check("updated \(kind.collection) are listed at once", "list\(kind.name)s") {
@@ -116,7 +122,9 @@ enum ConsistencyScenario {
             let dates = (row.objectValue?.keys ?? []).filter {
                 test.areClose(row[$0]?.instant, result.after[$0]?.instant)
             }
-            test.compare(result.after, row, "the same value in the list and the row", result.list, except: dates)
+            test.compare(
+                result.after, row, by: comparison, "the same value in the list and the row", result.list,
+                except: dates + absent(from: row, butIn: result.after))
         }
         try await test.check("\(operation) returns the updated row", operation) {
             let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
@@ -124,8 +132,9 @@ enum ConsistencyScenario {
             guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
             // The first update's response is compared, because it must not be the row as it was before.
             test.compare(
-                result.response.data, result.after, "the response to be the updated row", result.response.source,
-                except: ["dateModified"])
+                result.response.data, result.after, by: comparison, "the response to be the updated row",
+                result.response.source,
+                except: ["dateModified"] + absent(from: result.after, butIn: result.response.data))
         }
     }
 

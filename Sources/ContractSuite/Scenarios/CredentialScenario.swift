@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -39,7 +40,7 @@ enum CredentialScenario {
         guard let (made, test) = creation else { return }
         try await test.check("a credential can be read back, without its secret", "getCredential") {
             let read = try await client.getCredential(made.id)
-            test.expectField(read.apiKey, made.apiKey, "the key")
+            expectSameKey(read, made, test)
             if Set(read.scopes) != Set(made.scopes) { test.expectField(read.scopes, made.scopes, "the scopes") }
             test.expectField(read.dateCreated, made.dateCreated, "dateCreated")
             test.expectField(read.expiresAt, made.expiresAt, "expiresAt")
@@ -89,6 +90,14 @@ enum CredentialScenario {
             () throws(Scheduler0Error) in
             try await client.deleteCredential(made.id, deletedBy: "contract suite")
         }
+    }
+
+    private static func expectSameKey(_ read: Credential, _ made: Credential, _ test: TestContext) {
+        guard read.apiKey != made.apiKey else { return }
+        test.note(
+            Mismatch(
+                expected: "the same apiKey", found: "another", about: .value("the key"),
+                formerExpected: "the key \(made.apiKey)"))
     }
 
     private static func expectLife(of credential: Credential, _ life: Span, _ what: String, _ test: TestContext) throws
@@ -155,7 +164,7 @@ enum CredentialScenario {
         try await test.check("a refused request does not change the credential", "getCredential") {
             let read = try await test.client.getCredential(made.id)
             try test.expectEqual(read.archived, false, "archived")
-            try test.expectEqual(read.apiKey, made.apiKey, "the key")
+            expectSameKey(read, made, test)
         }
     }
 }

@@ -2,9 +2,9 @@ import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
 
-/// Checks that identical requests get identical responses, byte for byte. Documented: product decisions, Envelope.
+/// Checks that identical requests get responses that mean the same.
 enum DeterminismScenario {
-    static let scenario = Scenario("determinism", "identical requests get identical responses") {
+    static let scenario = Scenario("determinism", "identical requests get the same data") {
         test async throws(Stop) in
         guard
             try await test.check(
@@ -14,14 +14,17 @@ enum DeterminismScenario {
             guard operation.method == "GET", operation.scope == .read, !operation.pathTemplate.contains("{") else {
                 continue
             }
+            let comparison = Comparison(operation.path(), test)
             try await test.check("\(operation.id) returns the same response twice", operation.id) {
                 try await test.despiteOtherRuns {
                     let first = try await test.raw("GET", operation.path())
                     let second = try await test.raw("GET", operation.path())
                     try test.expectEqual(second.status, first.status, "status")
-                    try test.expect(
-                        second.body == first.body, String(decoding: first.body.prefix(200), as: UTF8.self),
-                        found: String(decoding: second.body.prefix(200), as: UTF8.self))
+                    let changed = comparison.changes(from: first.data, to: second.data)
+                    guard first.status == 200, comparison.isDeclared, !changed.isEmpty else { return }
+                    throw Mismatch(
+                        expected: "the same data", found: "that \(changed.joined(separator: ", ")) changed",
+                        formerExpected: first.text)
                 }
             }
         }

@@ -36,12 +36,9 @@ struct ExecutionInputs {
             try test.expectEqual(Set(rows.map(\.jobQueueVersion)), [1], "jobQueueVersion")
         }
         try await test.check("the totals count the successes and the plans of the log", "getExecutionTotals") {
-            try await test.despiteOtherRuns {
-                let totals = try await client.getExecutionTotals()
-                for (state, total) in [(ExecutionState.success, totals.success), (.scheduled, totals.scheduled)] {
-                    try test.expectEqual(
-                        total, await client.listExecutions(.init(limit: 1, state: state)).total, "\(state)")
-                }
+            for state in [ExecutionState.success, .scheduled] {
+                let count = try await test.totalAndLog(of: state)
+                try test.expectEqual(count.total, count.logged, "\(state)")
             }
         }
         try await test.check("analytics cover six hours on each side of the given time", "getExecutionAnalytics") {

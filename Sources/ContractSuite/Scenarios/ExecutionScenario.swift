@@ -21,12 +21,9 @@ enum ExecutionScenario {
         try await refusals(test)
         try await analytics(job, test)
         try await test.check("the totals agree with the account's log", "getExecutionTotals") {
-            try await test.despiteOtherRuns {
-                let totals = try await client.getExecutionTotals()
-                try test.expectEqual(totals.accountID, test.home.account, "the account")
-                let failed = try await client.listExecutions(.init(limit: 0, state: .failed))
-                try test.expectEqual(totals.failed, failed.total, "failures as the log has them:")
-            }
+            try test.expectEqual(await client.getExecutionTotals().accountID, test.home.account, "the account")
+            let failed = try await test.totalAndLog(of: .failed)
+            try test.expectEqual(failed.total, failed.logged, "failures as the log has them:")
         }
         try await cleanUp(job, test)
     }
@@ -175,8 +172,12 @@ enum ExecutionScenario {
             let row = try test.require(
                 try await client.listExecutions(.init(limit: 1, jobID: job)).items.first, "a row")
             let text = try test.require(row.dateCreated?.instant?.rfc3339(), "dateCreated")
-            let result = try await client.getExecutionAnalytics(
-                startDate: String(text.prefix(10)), startTime: String(text.dropFirst(11).prefix(5)))
+            let result = try await test.counter {
+                try await client.getExecutionAnalytics(
+                    startDate: String(text.prefix(10)), startTime: String(text.dropFirst(11).prefix(5)))
+            } until: {
+                !test.maySpendExecutions || $0.points.contains { $0.failed > 0 }
+            }
             try test.expectEqual(result.accountID, test.home.account, "the account")
             let stamps = result.points.map { "\($0.date)T\($0.time)Z" }
             try test.expectEqual(stamps, stamps.sorted(), "points in ascending order:")
@@ -195,7 +196,11 @@ enum ExecutionScenario {
                 let failed = result.points.reduce(0) { $0 + $1.failed }
                 let success = result.points.reduce(0) { $0 + $1.success }
                 try test.expect(failed > 0 && success > 0, "successes and failures counted", found: (success, failed))
-                let totals = try await client.getExecutionTotals()
+                let totals = try await test.counter {
+                    try await client.getExecutionTotals()
+                } until: {
+                    failed <= $0.failed && success <= $0.success
+                }
                 try test.expect(
                     failed <= totals.failed && success <= totals.success, "no more than the totals",
                     found: (success, failed))

@@ -71,30 +71,38 @@ enum FeatureScenario {
     }
 
     private static func effects(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
+        func expectExecutions(of add: () async throws -> Void) async throws {
+            let counter = try await Counter(test) { try await admin.getExecutionCount(id).executionCount }
+            try await add()
+            let added = try await counter.change(expecting: [100_000]) {
+                _ = try await admin.removeAllFeaturesFromAccount(id)
+                try await add()
+            }
+            try test.expectEqual(counter.before &+ added, counter.before &+ 100_000, "executions")
+        }
+        func expectLimits(_ limit: Int64) async throws {
+            let usage = try await test.counter {
+                try await admin.getAIUsage(id)
+            } until: {
+                $0.classify?.limit == limit && $0.prompt?.limit == limit
+            }
+            test.expectField(usage.classify?.limit, limit, "the classify limit")
+            test.expectField(usage.prompt?.limit, limit, "the prompt limit")
+        }
         try await test.check("feature 3 brings 100000 executions", "addFeatureToAccount") {
-            let before = try await admin.getExecutionCount(id).executionCount
-            _ = try await admin.addFeatureToAccount(id, featureID: 3)
-            let after = try await admin.getExecutionCount(id).executionCount
-            try test.expectEqual(after, before + 100_000, "executions")
+            try await expectExecutions { _ = try await admin.addFeatureToAccount(id, featureID: 3) }
         }
         try await test.check("features 6 and 7 raise the AI limits", "getAIUsage") {
-            _ = try await admin.addFeatureToAccount(id, featureID: 6)
-            _ = try await admin.addFeatureToAccount(id, featureID: 7)
-            let usage = try await admin.getAIUsage(id)
-            test.expectField(usage.classify?.limit, 100_000, "the classify limit")
-            test.expectField(usage.prompt?.limit, 100_000, "the prompt limit")
+            for feature: Int64 in [6, 7] { _ = try await admin.addFeatureToAccount(id, featureID: feature) }
+            try await expectLimits(100_000)
         }
         try await test.check("removing features 6 and 7 lowers the AI limits again", "removeFeatureFromAccount") {
             for feature: Int64 in [6, 7] { try await admin.removeFeatureFromAccount(id, featureID: feature) }
-            let usage = try await admin.getAIUsage(id)
-            test.expectField(usage.classify?.limit, 1_000, "the classify limit")
-            test.expectField(usage.prompt?.limit, 1_000, "the prompt limit")
+            try await expectLimits(1_000)
         }
         try await test.check("adding all features brings the executions of feature 3", "addAllFeaturesToAccount") {
             _ = try await admin.removeAllFeaturesFromAccount(id)
-            let before = try await admin.getExecutionCount(id).executionCount
-            _ = try await admin.addAllFeaturesToAccount(id)
-            try test.expectEqual(await admin.getExecutionCount(id).executionCount, before + 100_000, "executions")
+            try await expectExecutions { _ = try await admin.addAllFeaturesToAccount(id) }
         }
         try await test.check("adding executions leaves an inactive job inactive", "increaseExecutionCount") {
             var job = try await JobFixture(test).job()

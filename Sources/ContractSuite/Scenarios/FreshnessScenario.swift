@@ -46,6 +46,6 @@ enum FreshnessScenario {
             // The original request is repeated so that the report's evidence is a cached response.
             _ = try await test.raw("GET", path)
         }
-        throw Mismatch(expected: expected, found: String(answer.data.text.prefix(200)))
+        throw Mismatch(expected: expected, found: ValueText.of(answer.data))
     }
 }

@@ -47,15 +47,16 @@ enum IsolationScenario {
                         body["projectId"] = .int(otherJob.projectID)
                         _ = try await test.raw(method, "/\(plural)/\(id)", .object(body), as: .client(other.client))
                     }
-                    let after = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
-                    try test.expectEqual(after.data.text, before.data.text, "the row as it was:", about: .ownRows)
+                    try await test.expectUntouched(
+                        "/\(plural)/\(id)", since: before.data, "the row as it was before another account's request",
+                        former: "the row as it was: {\"")
                     try test.expect(answer, status: 404)
                 }
             }
             try await test.check("\(plural) of another account are not listed", "list\(kind)s") {
                 let answer = try await test.raw("GET", "/\(plural)?limit=100", as: .client(other.client))
                 let listed = answer.data[plural]?.arrayValue ?? []
-                try test.expect(!listed.isEmpty, "rows of its own")
+                try test.expect(!listed.isEmpty, "rows of its own", about: .otherRule)
                 try test.expect(
                     listed.allSatisfy { $0["accountId"]?.intValue == other.account },
                     "rows of account \(other.account) only", about: .ownRows)
@@ -119,10 +120,24 @@ enum IsolationScenario {
         }
         for (list, operation) in [("jobs", "listJobs"), ("executions", "listExecutions")] {
             try await test.check("the \(list) of another account's project are not listed or counted", operation) {
-                let total = try await send("GET", "/\(list)?projectId=\(fixture.project)").data["total"]
-                try test.expectEqual(total ?? 0, 0, "another account's rows:", about: .ownRows)
+                try await expectNoRows(in: list, "projectId", fixture.project, other, "another account's rows:", test)
             }
         }
+    }
+
+    /// A server that ignores the filter returns the caller's own rows, which is no leak.
+    private static func expectNoRows(
+        in list: String, _ filter: String, _ id: Int64, _ other: Caller, _ what: String, _ test: TestContext
+    ) async throws {
+        let response = try await test.raw("GET", "/\(list)?\(filter)=\(id)", as: .client(other.client))
+        let (total, rows) = (response.data["total"] ?? 0, response.data[list]?.arrayValue ?? [])
+        guard !rows.isEmpty, rows.allSatisfy({ $0["accountId"] == .int(other.account) }) else {
+            return try test.expectEqual(total, 0, what, about: .ownRows)
+        }
+        throw Mismatch(
+            expected: "the filter \(filter) to apply to /\(list)", found: "rows that do not match it",
+            about: .otherRule,
+            formerExpected: "\(what) 0")
     }
 
     /// Gives the other account a row of each kind, and returns its job.
@@ -188,8 +203,7 @@ enum IsolationScenario {
             try test.expect(
                 log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only",
                 about: .ownRows)
-            try test.expectEqual(
-                try await other.client.listExecutions(.init(limit: 1, jobID: job)).total, 0, "rows of the other's job:")
+            try await expectNoRows(in: "executions", "jobId", job, other, "rows of the other's job:", test)
         }
         try await test.check("a key opens its own account only", "listProjects") {
             let foreign = test.client.authenticated(by: test.client.authentication, account: other.account)

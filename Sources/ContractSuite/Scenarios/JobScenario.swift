@@ -23,10 +23,18 @@ enum JobScenario {
             projectID: fixture.project, timezone: "Europe/Berlin", executorID: fixture.executorID, spec: "30 9 * * 1",
             data: "{\"a\":\"<b>\"}", startDate: "2097-01-01T10:00:00+01:00", endDate: "2098-01-01T10:00:00+01:00",
             timezoneOffset: 3600, retryMax: 2, status: .active, createdBy: test.author)
+        var task: AsyncTask?
         let creation = try await test.checkCreation("a job is made by a task", "createJobs") {
-            try await create(asked, test)
+            try await create(asked, test, task: &task)
         }
         guard let (made, test) = creation else { return }
+        try await test.check("a finished task can be read again", "getAsyncTask") {
+            let first = try test.require(task, "a task")
+            let again = try await client.getAsyncTask(first.requestID)
+            test.expectField(again.state, first.state, "state")
+            let isSame = Comparison()["output"].agree(.string(again.output), .string(first.output))
+            try test.expect(isSame, "the same output", found: again.output)
+        }
         try await test.check("a job can be read back", "getJob") {
             let read = try await client.getJob(made.id)
             compare(read, asked, test)
@@ -49,11 +57,14 @@ enum JobScenario {
     }
 
     /// Creates a job, and checks the Location header of the 202 and the completed task.
-    private static func create(_ asked: JobCreate, _ test: TestContext) async throws -> Job {
+    private static func create(_ asked: JobCreate, _ test: TestContext, task finished: inout AsyncTask?) async throws
+        -> Job
+    {
         let requestID = try await test.submit([asked], by: test.client)
         let location = test.recorder.last?.exchange.responseHeaders["Location"]
         try test.expectEqual(location, "/async-tasks/\(requestID)", "Location")
         let task = try await test.finishedTask(requestID, by: test.client)
+        finished = task
         try test.expectEqual(task.requestID, requestID, "requestId")
         try test.expectEqual(task.service, "create_job", "service")
         let input = (try? JSON.parse(task.input))?.arrayValue ?? []

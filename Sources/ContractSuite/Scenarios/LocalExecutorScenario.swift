@@ -85,8 +85,10 @@ enum LocalExecutorScenario {
             let stored = try await test.raw("GET", "/jobs/\(ids[1])").data
             let pulled = try await test.raw("GET", "/local-executors/\(own.executor)/jobs").data.arrayValue ?? []
             try test.expectEqual(pulled.compactMap(CreatedRows.id).sorted(), ids.dropFirst().sorted(), "pulled jobs:")
-            for field in ["data", "spec", "timezone", "startDate", "endDate", "retryMax", "projectId"] {
-                test.expectField(pulled.first { $0["id"] == stored["id"] }?[field], stored[field], field)
+            let row = pulled.first { $0["id"] == stored["id"] }
+            for field in ["data", "spec", "timezone", "startDate", "endDate", "retryMax", "projectId"]
+            where !Comparison().agree(row?[field], stored[field]) {
+                test.expectField(row?[field], stored[field], field)
             }
         }
         for (title, id, status, word) in [("an unknown executor", RowID.unknown, 404, "local executor")] {
@@ -118,8 +120,11 @@ enum LocalExecutorScenario {
                 { try await test.made(by: client, [fixture.job()]).first?.id ?? 0 }
             )
         else { return }
+        func activeJobs(_ client: Scheduler0) async throws -> Set<Int64> {
+            try await Set(client.pullLocalExecutorJobs(fixture.executor).filter { $0.status != .inactive }.map(\.id))
+        }
+        let pulledBefore = try? await activeJobs(test.unrecorded.client)
         try await test.check("reported runs appear in the log and its totals", "reportLocalExecutions") {
-
             let before = try await client.getExecutionTotals()
             let rows = [
                 row(job, "a", .scheduled, next: "2026-01-01T09:00:00Z"),
@@ -146,14 +151,32 @@ enum LocalExecutorScenario {
             }
             // The user's own jobs may have run meanwhile.
             if !test.callers.ownsHome, after.success > before.success, after.failed > before.failed { return }
+            if after.success == before.success + 1, after.failed == before.failed + 1 { return }
+            // The first reading may have lacked the reports of an earlier scenario.
+            let counts = try await [test.totalAndLog(of: .success), test.totalAndLog(of: .failed)]
+            if counts.allSatisfy({ $0.total == $0.logged }), after.success > before.success,
+                after.failed > before.failed
+            {
+                return
+            }
             try test.expectEqual(after.success, before.success + 1, "successes in total:")
             try test.expectEqual(after.failed, before.failed + 1, "failures in total:")
         }
         try await test.check("each reported run uses one execution", "reportLocalExecutions") {
-            let quota = try await Quota(test)
             let rows = [row(job, "paid", .scheduled), row(job, "paid", .success), row(job, "paid-too", .failed)]
-            _ = try await client.reportLocalExecutions(fixture.executor, rows)
-            try test.expectEqual(await quota.spent(atLeast: 2), 2, "executions for a plan, a success and a failure:")
+            let spent = try await Counter.quota(test).change(expecting: 2) {
+                _ = try await client.reportLocalExecutions(fixture.executor, rows)
+            }
+            try test.expectEqual(spent, 2, "executions for a plan, a success and a failure:")
+        }
+        try await test.check(
+            "a pull still returns recurring jobs after a success and a failure", "pullLocalExecutorJobs"
+        ) {
+            guard test.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+            guard let pulledBefore else { throw test.skipped(because: SkipReason.notAccepted) }
+            let lost = try await pulledBefore.subtracting(activeJobs(client))
+            try test.expect(
+                lost.isEmpty, "the active jobs of the pull before the reports", found: "\(lost.sorted()) missing")
         }
         try await test.check("rows without job or id are skipped", "reportLocalExecutions") {
             // A row in state 0 is not counted against the quota.

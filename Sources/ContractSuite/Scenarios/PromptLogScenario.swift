@@ -75,8 +75,11 @@ enum PromptLogScenario {
             }
         }
         try await test.check("the old path returns the same log", "listAccountPromptRequests") {
-            let new = try await client.listPromptRequests(.init(search: mark))
-            try test.expectEqual(try await client.listAccountPromptRequests(.init(search: mark)), new, "the same log:")
+            try await test.expectSame("the same log:", by: Comparison("/ai/prompt-requests", test)) {
+                try await client.listPromptRequests(.init(search: mark))
+            } and: {
+                try await client.listAccountPromptRequests(.init(search: mark))
+            }
         }
     }
 }

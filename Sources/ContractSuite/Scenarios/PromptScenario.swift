@@ -25,7 +25,8 @@ enum PromptScenario {
         let request = PromptRequest(
             prompt: sentence, purposes: ["reports"], recipients: ["me@example.com"], channels: ["email"],
             timezone: "Europe/Berlin")
-        let (usedBefore, jobsBefore) = await (try? promptsUsed(test.unrecorded), try? jobCount(test.unrecorded))
+        let usage = try? await Counter(test) { try await promptsUsed(test.unrecorded) }
+        let jobsBefore = try? await jobCount(test.unrecorded)
         let answered: Void? = try await test.check("a sentence becomes a job configuration", "createJobsFromPrompt") {
             let result = try await client.createJobsFromPrompt(request)
             let provider = try test.require(result.providers.first, "a provider's result")
@@ -33,12 +34,10 @@ enum PromptScenario {
             try configuration(try test.require(provider.jobs.first, "a job configuration"), test)
         }
         try await test.check("an answered prompt counts once in the AI usage", "getAIUsage") {
-            guard answered != nil, let usedBefore else { throw test.skipped(because: "needs an answered prompt") }
-            let used = try await test.poll(deadline: test.shortDeadline) {
-                try await promptsUsed(test) &- usedBefore
-            } until: {
-                $0 != 0 || test.isCached
-            }
+            guard answered != nil, let usage else { throw test.skipped(because: "needs an answered prompt") }
+            let used = try await usage.change(expecting: [1]) { _ = try await client.createJobsFromPrompt(request) }
+            // The report needs a response to show.
+            _ = try await promptsUsed(test)
             try test.expectEqual(used, 1, "more prompts used:")
         }
         try await test.check("a prompt creates no job", "listJobs") {
@@ -91,13 +90,20 @@ enum PromptScenario {
     {
         try await test.check(title, "getAccountTokens") {
             guard let admin = test.callers.admin else { throw test.skipped(because: SkipReason.noAdmin) }
-            let before = try await admin.getAccountTokens(test.home.account).tokens
-            try await send()
-            let spent = try await before &- admin.getAccountTokens(test.home.account).tokens
-            guard spent != tokens else { return }
-            throw Mismatch(
-                expected: "a cost of \(tokens)", found: "\(spent)", about: .value("tokens"),
-                formerExpected: "tokens \(before)")
+            let counter = try await Counter(test) { try await 0 &- admin.getAccountTokens(test.home.account).tokens }
+            func mismatch(_ spent: Int64) -> Mismatch {
+                Mismatch(
+                    expected: "a cost of \(tokens)", found: "\(spent)", about: .value("tokens"),
+                    formerExpected: "tokens \(0 &- counter.before)")
+            }
+            // The real server charges nothing, and no wait would change that.
+            let mayBeFree = test.recorder.isExcused(
+                Finding(
+                    operationID: "getAccountTokens", exchange: test.recorder.last?.exchange,
+                    expectation: mismatch(0).expectation),
+                in: Check(name: title, scenario: test.scenario, outcome: .failed))
+            let spent = try await counter.change(expecting: tokens, mayBeFree ? 0 : tokens, by: send)
+            if spent != tokens { throw mismatch(spent) }
         }
     }
 

@@ -63,7 +63,11 @@ enum QuotaScenario {
         }
         try await test.check("the AI usage shows the exhausted quotas", "getAIUsage") {
             guard exhaustedCount == 2 else { throw test.skipped(because: "a quota could not be exhausted") }
-            let usage = try await admin.getAIUsage(party.account)
+            let usage = try await test.counter {
+                try await admin.getAIUsage(party.account)
+            } until: {
+                $0.prompt?.used == 1000 && $0.classify?.used == 1000
+            }
             for (name, use) in [("prompts", usage.prompt), ("classifications", usage.classify)] {
                 try test.expectEqual(use?.used, 1000, "\(name) used:")
                 try test.expectEqual(use?.remaining, 0, "\(name) remaining:")

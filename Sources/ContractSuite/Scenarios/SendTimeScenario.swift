@@ -25,9 +25,9 @@ enum SendTimeScenario {
             }
         }
         try await test.check("the same request gets the same suggestions", "suggestSendTimes") { [request] in
-            let first = try await test.client.suggestSendTimes(request)
-            let second = try await test.client.suggestSendTimes(request)
-            try test.expectEqual(second.suggestions, first.suggestions, "suggestions")
+            let suggest = { try await test.client.suggestSendTimes(request).suggestions }
+            let comparison = Comparison("/ai/suggestions/time", method: "POST", test)
+            try await test.expectSame("suggestions", by: comparison, field: "suggestions", suggest, and: suggest)
         }
         try await SendTimeInputs.check(test)
         for (body, code) in [

@@ -26,11 +26,12 @@ enum SuggestionScenario {
             try test.expectEqual(analysis.obligations.first?.suggestionID, found.id, "the obligation's suggestion")
         }
         try await test.check("the old path returns the same suggestions", "analyzeConversation") {
-
-            let old = try await test.client.analyzeConversation(conversation)
-            let new = try await test.client.analyzeSuggestions(conversation)
-            try test.expectEqual(old.suggestions, new.suggestions, "suggestions")
-            try test.expectEqual(old.obligations, new.obligations, "obligations")
+            let (old, first) = (try await test.client.analyzeConversation(conversation), test.lastData)
+            let (new, second) = (try await test.client.analyzeSuggestions(conversation), test.lastData)
+            let changed = Comparison("/ai/suggestions/analyze", method: "POST", test).changedFields(
+                from: first, to: second)
+            if changed.contains("suggestions") { try test.expectEqual(old.suggestions, new.suggestions, "suggestions") }
+            if changed.contains("obligations") { try test.expectEqual(old.obligations, new.obligations, "obligations") }
         }
         for (path, operation) in [
             ("/ai/suggestions/analyze", "analyzeSuggestions"), ("/suggestions/analyze", "analyzeConversation"),

@@ -20,7 +20,7 @@ struct AccountView: Sendable {
         let description: String
     }
 
-    /// For each part that could be read, its items by name, such as `job 7`.
+    /// For each part that could be read, its items by name, such as `job 7`. Each is its ``Comparison/meaning(of:)``.
     private var items: [Part: [String: JSON]] = [:]
 
     static func aiCounters(of account: Int64) -> [Part] {
@@ -29,18 +29,22 @@ struct AccountView: Sendable {
 
     init(_ parts: [Part], of account: Int64, _ test: TestContext) async {
         let reader = RowReader(recorder: test.recorder, account: String(account), timeout: test.options.timeout)
-        for part in parts { items[part] = await Self.read(part, reader) }
+        for part in parts { items[part] = await Self.read(part, reader, test) }
     }
 
     var isEmpty: Bool { items.isEmpty }
 
-    private static func read(_ part: Part, _ reader: RowReader) async -> [String: JSON]? {
-        func named(_ rows: [JSON], _ name: (Int64) -> String) -> [String: JSON] {
-            Dictionary(rows.map { (name(CreatedRows.id(of: $0) ?? 0), $0) }) { first, _ in first }
+    private static func read(_ part: Part, _ reader: RowReader, _ test: TestContext) async -> [String: JSON]? {
+        func named(_ rows: [JSON], of collection: String, _ name: (Int64) -> String) -> [String: JSON] {
+            let comparison = Comparison("/\(collection)", test)[collection].element
+            return Dictionary(rows.map { (name(CreatedRows.id(of: $0) ?? 0), comparison.meaning(of: $0)) }) {
+                first, _ in first
+            }
         }
         switch part {
         case .list(let collection):
-            return await reader.list(collection).map { named($0) { RowID(collection: collection, id: $0).description } }
+            guard let rows = await reader.list(collection) else { return nil }
+            return named(rows, of: collection) { RowID(collection: collection, id: $0).description }
         case .log(let jobs):
             guard let response = await reader.get("/executions?limit=30&offset=0"), response.status == 200 else {
                 return nil
@@ -48,13 +52,13 @@ struct AccountView: Sendable {
             let rows = (response.data["executions"]?.arrayValue ?? []).filter {
                 jobs.contains($0["jobId"]?.intValue ?? 0)
             }
-            return named(rows) { "log row \($0)" }
+            return named(rows, of: "executions") { "log row \($0)" }
         case .counters(let path):
             guard let response = await reader.get(path), response.status == 200 else { return nil }
-            return [name(of: path): numbers(in: response.data)]
+            return [name(of: path): numbers(in: Comparison(path, test).meaning(of: response.data))]
         case .whole(let path):
             guard let response = await reader.get(path), [200, 404].contains(response.status) else { return nil }
-            return response.status == 200 ? [name(of: path): response.data] : [:]
+            return response.status == 200 ? [name(of: path): Comparison(path, test).meaning(of: response.data)] : [:]
         }
     }
 
@@ -92,14 +96,14 @@ struct AccountView: Sendable {
 
     /// Such a row is a late effect of the job's creation.
     private static func isFirstPlan(_ row: JSON, among earlier: some Sequence<JSON>) -> Bool {
-        row["state"] == 0 && !earlier.contains { $0["state"] == 0 && $0["jobId"] == row["jobId"] }
+        func isPlan(_ row: JSON) -> Bool { row["jobId"] != .none && row["state"] ?? 0 == 0 }
+        return isPlan(row) && !earlier.contains { isPlan($0) && $0["jobId"] == row["jobId"] }
     }
 
     /// Only numbers are quoted, because a string may be a secret.
     private static func changedFields(of item: String, from old: JSON, to new: JSON) -> [Change] {
-        let names = Set((old.objectValue?.keys ?? []) + (new.objectValue?.keys ?? []))
-        return names.filter { !TestContext.agree(old[$0], new[$0]) }.map { name in
-            let numbers = [old[name], new[name]].compactMap { $0?.doubleValue == nil ? nil : $0?.text }
+        Comparison().changedFields(from: old, to: new).map { name in
+            let numbers = [old[name] ?? 0, new[name] ?? 0].filter { $0.doubleValue != nil }.map(\.text)
             let change = numbers.count == 2 ? "went from \(numbers[0]) to \(numbers[1])" : "changed"
             return Change(item: item, aspect: name, description: "\(name) of \(item) \(change)")
         }

@@ -55,8 +55,8 @@ struct SideEffectScenario: Sendable {
     /// Gives the log and the counters something to lose, and waits until they show it.
     private static func reportRun(of rows: SampleRows) async throws {
         let test = rows.test
-        let quota = await Quota.ifCountable(test)
-        let before = try await test.client.getExecutionTotals().success
+        let quota = await Counter.quotaIfCountable(test)
+        let successes = try await Counter(test, settles: false) { try await test.client.getExecutionTotals().success }
         try test.expect(await rows.send(rows.report(state: .success)), status: 200)
         // `pollLog` would keep the check that demands this row from reporting its absence.
         if test.recorder.state.withLock({ $0.hasStalledLog }) { throw test.skipped(because: SkipReason.stalledLog) }
@@ -66,12 +66,10 @@ struct SideEffectScenario: Sendable {
             $0
         }
         if !isLogged { throw test.skipped(because: "the execution log has not shown a reported run") }
-        _ = try await quota?.spent(atLeast: 1)
-        _ = try await test.poll(deadline: test.shortDeadline) {
-            try await test.client.getExecutionTotals().success
-        } until: {
-            $0 > before
-        }
+        _ = try await quota?.change { $0 > 0 }
+        _ = try await successes.change { $0 > 0 }
+        // The AI counters may still lack what an earlier scenario did in this account.
+        if !test.permissions.isMock || test.hasLaggingCounter { try await Task.sleep(for: Counter.lag) }
     }
 
     private mutating func checkReads() async throws(Stop) {

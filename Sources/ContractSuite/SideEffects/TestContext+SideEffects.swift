@@ -32,7 +32,7 @@ extension TestContext {
                 if changes.isEmpty || changes.contains(where: { $0.aspect == "new" }) || repeats == 2 {
                     return report(changes, by: request)
                 }
-                try await Task.sleep(for: .milliseconds(500))
+                try await Task.sleep(for: hasLaggingCounter ? Counter.lag : .milliseconds(500))
                 before = await AccountView(parts, of: account, self)
                 try? await body()
             }

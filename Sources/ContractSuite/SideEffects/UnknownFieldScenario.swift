@@ -49,20 +49,28 @@ enum UnknownFieldScenario {
         ]
     }
 
-    /// If the request is refused, it is sent again without the field, to see whether that was the reason.
     private static func check(_ request: Request, _ rows: SampleRows, isValid: Bool = true) async throws(Stop) {
         let test = rows.test
         try await test.check("\(request.operationID) ignores an unknown field", request.operationID) {
             let response = try await rows.send(request.with(["colour": "blue"]))
             try test.expect(response.data["colour"] == .none, "no unknown field in the response", found: "colour")
-            if isValid, response.status < 300 { return }
-            let control = try await rows.send(request)
-            if isValid, control.status >= 300 { throw test.skipped(because: SkipReason.notAccepted) }
-            guard response.status != control.status || response.text.contains("colour") else { return }
-            throw Mismatch(
-                expected: "the same response as without the field", found: "a \(response.status) because of it",
-                source: response.source)
+            try await expectNoRefusal(response, of: request, rows, isValid: isValid)
         }
+    }
+
+    /// If the request was refused, it is sent again without the field, to see whether that was the reason.
+    private static func expectNoRefusal(
+        _ response: RawResponse, of request: Request, _ rows: SampleRows, isValid: Bool = true
+    )
+        async throws
+    {
+        if isValid, response.status < 300 { return }
+        let control = try await rows.send(request)
+        if isValid, control.status >= 300 { throw rows.test.skipped(because: SkipReason.notAccepted) }
+        guard response.status != control.status || response.text.contains("colour") else { return }
+        throw Mismatch(
+            expected: "the same response as without the field", found: "a \(response.status) because of it",
+            source: response.source)
     }
 
     private static func checkAccountID(_ other: Int64, _ rows: SampleRows) async throws(Stop) {
@@ -71,9 +79,11 @@ enum UnknownFieldScenario {
             try await test.check("update\(row.kind) ignores an accountId in its body", "update\(row.kind)") {
                 let before = try await test.raw("GET", row.path).data["accountId"]
                 let update = try await rows.send(rows.update(of: row).with(["accountId": .int(other)]))
-                guard try await test.raw("GET", row.path).data["accountId"] != before else { return }
-                throw Mismatch(
-                    expected: "the row to stay in its account", found: "that it has left", source: update.source)
+                guard try await test.raw("GET", row.path).data["accountId"] == before else {
+                    throw Mismatch(
+                        expected: "the row to stay in its account", found: "that it has left", source: update.source)
+                }
+                try await expectNoRefusal(update, of: rows.update(of: row), rows)
             }
         }
     }
@@ -96,10 +106,11 @@ enum UnknownFieldScenario {
                 let update = try await test.raw("PUT", path, ["modifiedBy": .string(test.author), field: value])
                 let after = try await test.raw("GET", path).data[field]
                 let isWidened = try await mayWrite() && !couldWrite
-                guard after != before || isWidened else { return }
+                let isKept = Comparison(path, test)[field].agree(after, before)
+                guard !isKept || isWidened else { return }
                 throw Mismatch(
                     expected: "the \(field) that the credential had",
-                    found: after == before ? "that it may write now" : after?.text ?? "none", source: update.source)
+                    found: isKept ? "that it may write now" : after?.text ?? "none", source: update.source)
             }
         }
     }

@@ -38,7 +38,8 @@ final class JobRuleUpdates {
                 // Whether they are accepted has a check of its own.
                 guard response.status == 200 else { continue }
                 let after = try await test.raw("GET", path).data
-                for field in fields.keys { test.expectField(after.field(field), before.field(field), field) }
+                for field in Comparison(path, test).changedFields(from: before, to: after) where fields[field] != .none
+                { test.expectField(after.field(field), before.field(field), field) }
             }
         }
         for rule in JobRule.valid {

@@ -8,14 +8,10 @@ extension TestContext {
         let after = try expect(await raw("GET", path), status: 200).data
         // Baselines know these two fields of a job by their own words.
         let named = ["data", "spec"]
-        for field in named {
+        let comparison = Comparison(path, self)
+        for field in comparison.changedFields(from: before, to: after) where named.contains(field) {
             expectField(after[field]?.stringValue, before[field]?.stringValue, "the \(field) as it was:")
         }
-        // A field that the server leaves out while it is empty must not appear either.
-        let row = JSONObject((after.objectValue?.keys ?? []).map { ($0, before.field($0)) })
-        let lost = (before.objectValue ?? [:]).filter { after[$0.key] == nil }
-        compare(
-            after, .object(JSONObject(row.members + lost)), "a refused update to change nothing", response.source,
-            except: named)
+        compare(after, before, by: comparison, "a refused update to change nothing", response.source, except: named)
     }
 }

@@ -40,14 +40,15 @@ struct UpdatedFields {
             guard let result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
                 test.compare(
-                    result.after, result.before, "the other fields to stay", result.source,
+                    result.after, result.before, by: Comparison(result.path, test), "the other fields to stay",
+                    result.source,
                     except: result.changed + Self.traces)
             }
         }
     }
 
     private func update(_ field: String, _ schema: Schema, needsAuthor: Bool) async throws -> (
-        before: JSON, after: JSON, changed: [String], source: Recorder.Recorded?
+        path: String, before: JSON, after: JSON, changed: [String], source: Recorder.Recorded?
     ) {
         let path = try await row(field)
         let before = try test.expect(try await test.raw("GET", path), status: 200).data
@@ -70,10 +71,12 @@ struct UpdatedFields {
             if path.hasSuffix("settings") { try test.expectEqual(stored, "•", field) }
         } else if let date = change.value.instant {
             try test.expectEqual(stored.instant, date, field)
-        } else if !change.isOptional || stored != before.field(field) {
+        } else if !change.isOptional || stored != before.field(field),
+            !Comparison(path, test)[field].agree(stored, change.value)
+        {
             try test.expectEqual(stored, change.value, field)
         }
-        return (before, after, [field] + change.companions.keys, response.source)
+        return (path, before, after, [field] + change.companions.keys, response.source)
     }
 
     /// Finds a value for a field that only the user's document has.

@@ -67,7 +67,7 @@ struct BodyCheck {
         switch body {
         case .json(let value): value.shortDescription
         case .bytes(let bytes):
-            "\(bytes.count) bytes \(JSON.string(String(decoding: bytes.prefix(32), as: UTF8.self)).text)"
+            "\(bytes.count) bytes \(JSON.string(String(decoding: bytes.prefix(160), as: UTF8.self).shortened(to: 32)).text)"
         }
     }
 

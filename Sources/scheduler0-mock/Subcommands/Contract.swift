@@ -112,7 +112,7 @@ struct Contract: ParsableCommand {
         options.inbox = receiver?.inbox
         let suite = Suite(
             target: target, options: options, document: contract, source: source,
-            wall: { WallClock().now })
+            builtInDocument: try APIDocument.forCommand().contract, wall: { WallClock().now })
         let (report, isInterrupted) = try Interruptible.run { progress in
             do throws(CouldNotRun) {
                 return try await suite.run(progress: progress)
