@@ -22,8 +22,8 @@ SPAN_LIBRARY = "libswiftCompatibilitySpan.dylib"
 LIBRARY_COMMANDS = (0xC, 0x80000018, 0x8000001F, 0x80000023)
 SEARCH_PATH_COMMANDS = (0x8000001C,)
 REQUIREMENTS = (
-    f"Building {NAME} from source needs Swift 6.3 (https://www.swift.org/install/), make, and the headers of SQLite, "
-    "libyaml and zlib (Debian, Ubuntu: libsqlite3-dev libyaml-dev zlib1g-dev; macOS: brew install libyaml). "
+    f"Building {NAME} from source needs Swift 6.3 or later (https://www.swift.org/install/), make, and the headers of "
+    "SQLite, libyaml and zlib (Debian, Ubuntu: libsqlite3-dev libyaml-dev zlib1g-dev; macOS: brew install libyaml). "
     "A wheel made with `make wheel` on another machine installs without them."
 )
 

@@ -252,6 +252,19 @@ def test_the_worker_of_the_manual_ends_its_jobs(scheduler0_mock, profile):
     assert len(world.jobs()) == 2
 
 
+def test_the_worker_of_the_manual_repeats_no_run_after_a_restart(scheduler0_mock):
+    world, sample, commands = scheduler0_mock, {}, []
+    exec(samples("python", "docs/local-executors.md")[0], sample)
+    executor, job = {"id": 457, "command": "true"}, {**HOURLY, "executorId": 457}
+    world.load({"extends": "quickstart", "executors": [executor], "jobs": [job]})
+    world.advance(minutes=150)
+    work = partial(sample["work"], world.client(), 457, lambda data: commands.append(data) or True, lambda: world.now)
+    for minutes in (90, 120):
+        with running(SimpleNamespace(run=work)):
+            assert counts(world.advance(minutes=minutes, wait_for_workers=True)) == (2, 2, 0)
+    assert len(commands) == 4
+
+
 @pytest.mark.parametrize(("method", "path"), [("POST", "device/code"), ("POST", "token"), ("GET", "authorize?state=a")])
 def test_the_login_of_the_official_client_gets_advice(scheduler0_mock, method, path):
     response = requests.request(method, f"{scheduler0_mock.url}/cli/{path}")

@@ -102,8 +102,10 @@ def test_a_sweep_fails_a_handlers_declared_call_and_sees_what_it_throws(tests, t
     assert "OutOfTea" in output
 
 
-def test_a_reproduction_keeps_a_command_that_may_build_the_tests(tests, tmp_path):
-    command = ["env", tests, *SWIFT_TESTING, "--filter", "swept"]
+@pytest.mark.parametrize("name", ["AppPackageTests.xctest", "AppTests-test-runner"])
+def test_a_reproduction_keeps_a_command_that_may_build_the_tests(tests, tmp_path, name):
+    (tmp_path / name).symlink_to(tests)
+    command = ["env", tmp_path / name, *SWIFT_TESTING, "--filter", "swept"]
     _, output, findings = sweep(tmp_path, "--skip=response-lost,real-server,task-fails", "--", *command)
     assert " -- env " in findings["transient-503:createJobs"], output
     assert run(tmp_path, "sh", "-c", findings["transient-503:createJobs"])[0] == 1

@@ -69,13 +69,14 @@ struct DifferenceList: ParsableCommand {
 
         ## When a warning is withdrawn
 
-        `runs-after-end-date` and `reports-crash-server` leave the summary and strict mode only if a request deletes or
-        pauses that job itself in time: before the late run, or within a minute of the report and before feature 3 is
-        added. Deleting the project withdraws nothing, and resuming the job brings the warning back.
+        `runs-after-end-date` and `reports-crash-server` leave the summary and strict mode if a request deletes or pauses
+        the job in time: before the late run, or within a minute of the report and before feature 3 is added.
 
-        Until a job ends, moving its endDate onto a run also prevents the late run. On a ticking clock, the minute is a
-        real one. After a report during an advance, the worker has until its second pull. A snapshot remembers all this;
-        after a restart or a loaded state, no earlier warning goes or returns. The header and the log keep every warning.
+        - Deleting the project withdraws nothing, and resuming the job brings the warning back.
+        - Moving the endDate onto a run also prevents the late run, unless the job has ended.
+        - On a ticking clock, the minute is a real one. During an advance, the worker has until its second pull.
+        - After a restart or a loaded state, earlier warnings no longer change. After restoring a snapshot, they can.
+        - The header and the log keep every warning.
 
         ## Evidence
 
