@@ -44,6 +44,14 @@ import Testing
         ("remind me tonight at 2am", "00:30", "10T02:00"),
         ("remind me to pack lunches school nights at 8pm", "10:20", "asks"),
         ("remind me to walk the dog nights at 8pm", "10:20", "0 20 * * *, 10T20:00"),
+        ("every hour today from 9 to 5", "17:30", "asks"),
+        ("remind me tonight at 3am CET", "23:30", "11T03:00"),
+        ("remind me at 8 to eat breakfast", "19:20", "11T08:00, note"),
+        ("remind me at 4 to buy a smoke alarm", "10:20", "10T16:00, note"),
+        ("run the backup every hour until 5:00 tomorrow", "19:20", "asks"),
+        ("every hour on weekdays until 2am", "10:20", "asks"),
+        ("every hour on weeknights from 7 to 9", "10:20", "0 19-21 * * 1-5, 10T19:00"),
+        ("daily at 9am Feb 20-Mar 5", "10:20", "0 9 * * *, 20T09:00, 05T09:00"),
         ("every hour on the 25 of every month", "10:20", "0 * 25 * *, 25T00:00"),
     ])
     func theRunsOfAPrompt(prompt: String, time: String, expected: String) throws {
@@ -66,7 +74,7 @@ import Testing
     @Test(arguments: [
         ("MST", "America/Phoenix", "America/Phoenix"), ("IST", "Europe/Dublin", "Europe/Dublin"),
         ("CST", "Asia/Shanghai", "Asia/Shanghai"), ("MST", "America/Chicago", "America/Denver"),
-        ("GMT", "Europe/London", "UTC"),
+        ("GMT", "Europe/London", "UTC"), ("US CST", "Asia/Shanghai", "America/Chicago"),
     ])
     func anAbbreviationIsThatOfTheRequestsZone(name: String, zone: String, expected: String) throws {
         #expect(try jobs("every day at 9am \(name)", in: zone).first?.timezone == expected)

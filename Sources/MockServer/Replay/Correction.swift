@@ -75,6 +75,7 @@ struct Correction {
             return ![201, 422].contains(status) && $0.action.title == "POST /api/v1/ai/schedule"
         }
         if hasFailedSchedule {
+            places.append(("POST /api/v1/ai/schedule", .status))
             places.append(("GET /api/v1/accounts/*/ai/usage", .body("/data/estimatedCostUsd")))
             for field in ["output", "output_tokens", "total_tokens", "estimated_cost_usd"] {
                 places += ["/ai", ""].map { ("GET /api/v1\($0)/prompt-requests", .body("/data/requests/*/\(field)")) }

@@ -25,8 +25,8 @@ extension Reader {
         return (try ClockReading.applying(part.part, to: checked), part.next)
     }
 
-    /// "wake me at 6", "alarm 6.40"
-    var isAlarm: Bool { mentions("wake alarm") }
+    /// "wake me at 6", "alarm 6.40"; not "remind me to buy a smoke alarm"
+    var isAlarm: Bool { (mentions("wake") || mentions("alarm") && !mentions("remind")) && !mentions("nap") }
 
     /// Returns true for "pm", false for "am" and nil for any other token.
     func meridiem(_ index: Int) -> Bool? { isWord(index, "am pm") ? word(index) == "pm" : nil }

@@ -68,10 +68,16 @@ extension Reader {
     /// `isExpected` is true after a time or a preposition.
     private func abbreviation(_ index: Int, isExpected: Bool) -> ZoneFound? {
         guard let usual = ZoneNames.abbreviations[word(index)] else { return nil }
-        let identifier = ownZones[word(index)] ?? usual
+        let identifier = ownZones[word(index)].flatMap { isBesidePlace(index) ? nil : $0 } ?? usual
         if isZoneNoun(index + 1) { return (identifier, afterZoneNoun(index + 1)) }
         guard !beginsOtherPhrase(index), isExpected || standsAlone(index) else { return nil }
         return (identifier, index + 1)
+    }
+
+    /// "US CST", "IST (India)", "CST in Chicago": the abbreviation is that of another place than the request's.
+    private func isBesidePlace(_ index: Int) -> Bool {
+        let places = (index - 1...index + 2).compactMap { ZoneNames.place(word($0)) }
+        return word(index - 1) == "us" || places.contains { $0 != ownZones[word(index)] }
     }
 
     /// "at 12:30 *Eat* lunch", "at 6am *central* heating", "at 9am *Central* Africa Time"

@@ -55,6 +55,11 @@ struct Utterance {
     /// Whether a start has a clearer word than "from".
     var saysStart: Bool { reader.mentions("starting starts start beginning begins begin commencing effective") }
 
+    /// Whether the task rules an evening hour out.
+    var mentionsMorning: Bool {
+        (0..<reader.count).contains { reader.after($0, "breakfast|morning|get up|get me up") != nil }
+    }
+
     /// Whether the task makes a morning hour doubtful.
     var mentionsEvening: Bool { reader.mentions("dinner supper bed bedtime evening") }
 

@@ -26,10 +26,10 @@ struct HalfOfDay {
         guard clock.isAmbiguous else { return clock }
         let (morning, evening) = (clock.am.minuteOfDay + length, clock.pm.minuteOfDay + length)
         if clock.hour == 12 { return day == .unnamed && now >= evening ? assuming(clock.pm) : clock.pm }
-        if day == .today, (morning..<evening).contains(now) { return clock.pm }
+        if day == .today, evening <= 24 * 60, (morning..<evening).contains(now) { return clock.pm }
         if utterance.reader.isAlarm, clock.hour > 3 { return clock.am }
         let isSoon = day == .unnamed && (evening - Self.soon..<evening).contains(now)
-        if isSoon, clock.hour >= 6, utterance.verb != .job { return assuming(clock.pm) }
+        if isSoon, clock.hour >= 6, utterance.verb != .job, !utterance.mentionsMorning { return assuming(clock.pm) }
         if clock.hour > 6 { return day == .recurring && !utterance.mentionsEvening ? clock.am : assuming(clock.am) }
         let isPersonal = utterance.verb == .reminder || utterance.isOfPeople
         if isPersonal, clock.hour < 6 { return assuming(clock.pm) }
@@ -53,7 +53,7 @@ struct HalfOfDay {
     mutating func window(from: WrittenClock?, to: WrittenClock?, on day: Day) throws(Refusal) -> (
         from: WrittenClock?, to: WrittenClock?
     ) {
-        guard let from else { return (nil, to.map { end($0, on: day) }) }
+        guard let from else { return (nil, try to.map { to throws(Refusal) in try end(to, on: day) }) }
         guard let to else { return (try time(from, on: day), nil) }
         guard to.isAmbiguous else {
             guard from.isAmbiguous, to.hasMeridiem else { return (from, to) }
@@ -62,15 +62,20 @@ struct HalfOfDay {
         }
         let first = try time(from, on: day, length: from.minutes(until: to.next(after: from)))
         let last = to.next(after: first)
-        // "18:00 to 8:00" is on the 24-hour clock.
-        guard from.hour > 12, !from.hasMeridiem, last.hour != to.hour else { return (first, last) }
+        guard !from.isAmbiguous, !from.hasMeridiem, last.hour != to.hour else { return (first, last) }
+        // "09:00 to 5:00" may be on the 24-hour clock, and "18:00 to 8:00" is.
+        guard from.hour > 12 else { return (first, assuming(last)) }
         guard to.reading == .asWritten else { throw .ambiguousHour(to.hour) }
         return (first, assuming(WrittenClock(hour: to.hour, minute: to.minute)))
     }
 
     /// An end without a start closes a window that opens now, or in the morning of its day.
-    private mutating func end(_ clock: WrittenClock, on day: Day) -> WrittenClock {
+    private mutating func end(_ clock: WrittenClock, on day: Day) throws(Refusal) -> WrittenClock {
         guard clock.isAmbiguous else { return clock }
+        // "until 6:00 tomorrow" can be the end of the night.
+        if day == .later, clock.reading == .asWritten, (utterance.verb == .job ? 1...6 : 6...6).contains(clock.hour) {
+            throw .ambiguousHour(clock.hour)
+        }
         let opening = [.today, .unnamed].contains(day) ? now : 7 * 60 - 1
         return assuming(clock.next(after: WrittenClock(hour: opening / 60, minute: opening % 60)))
     }

@@ -2,13 +2,13 @@ internal import CivilTime
 
 /// Decides on which day a time falls. A night, and a window past midnight, belong to the day on which they begin.
 extension Interpreter {
-    private static let endOfNight = 6 * 60
+    static let endOfNight = 6 * 60
 
     /// Whether a time lies after the midnight that ends its day: "today at midnight", "Friday night at 1am".
     func fallsOnNextDay(_ minute: Int, of day: DayReference?, _ parts: [DayPart]) -> Bool {
         if minute == 0 { return day == .today || parts.contains(.evening) || parts.contains(.night) }
         // At 00:30, "tonight at 2am" is in the night that has begun.
-        if day == .today, (1..<minute).contains(calendar.minuteOfDay) { return false }
+        if day == .today, calendar.today == asker.today, (1..<minute).contains(calendar.minuteOfDay) { return false }
         return minute < Self.endOfNight && parts.contains(.night)
     }
 

@@ -64,12 +64,12 @@ extension Interpreter {
         let isRange = zip(frame.dates, frame.dates.dropFirst()).allSatisfy {
             $0.month == $1.month && $0.day + 1 == $1.day
         }
-        guard frame.dayStep == .day, isRange else { return days }
+        guard days.count > 1, isRange else { return days }
         var reader = self
         let minute = try reader.clockMinutes().max()
         let dates = try days.map { day throws(Refusal) in try asker.date(of: day, minute: minute) }
         let rest = zip(days, dates).filter { $1 <= dates[dates.count - 1] }.map(\.0)
-        if rest.count < days.count { notes.append("the range is assumed to have begun") }
+        if rest.count < days.count { notes.append("the range is assumed to have begun in \(asker.today.year)") }
         return rest
     }
 

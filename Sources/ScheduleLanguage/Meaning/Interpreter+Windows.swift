@@ -36,7 +36,8 @@ extension Interpreter {
     /// Resolves am and pm in each window.
     mutating func settleWindows() throws(Refusal) {
         for (index, window) in frame.windows.enumerated() {
-            frame.windows[index] = try settled(window, part: frame.dayParts.first)
+            let isOvernight = window.from?.isAmbiguous == true && utterance.reader.mentions("overnight")
+            frame.windows[index] = try settled(window, part: isOvernight ? .night : frame.dayParts.first)
         }
         for index in frame.exceptions.indices {
             guard let window = frame.exceptions[index].window else { continue }
@@ -69,6 +70,10 @@ extension Interpreter {
         let from = window.from?.minuteOfDay ?? 0
         guard let to = window.to else { return MinutesOfDay(from..<1440) }
         var end = to.minuteOfDay
+        // "on weekdays until 2am" can be the end of each evening.
+        if window.from == nil, (1..<Self.endOfNight).contains(end) {
+            throw .clarify("window_not_said", "From when? Say for example 'from midnight to 2am'.")
+        }
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
         let isHourly = (frame.timeStep?.seconds ?? 0) % 3600 == 0
         // An end such as 17:45 or 16:59 names the last run, not a closing time.
