@@ -53,14 +53,14 @@ enum Variations {
 
     private static let rewritten: [Mutation] = [
         "isolation", "determinism", "prompt-log", "side-effects", "unknown-fields", "credentials", "consistency",
-        "ai-settings", "local-executors",
+        "ai-settings", "local-executors", "paging",
     ].map { scenario in
         let count = Counter()
         return Mutation(
             "every other response of \(scenario) is written differently", sees: scenario,
             .response { call, response in
                 guard response.status == 200, var json = try? JSON.parse(response.body),
-                    count.next(call.request.url) % 2 == 0
+                    count.next(call.operationID ?? "") % 2 == 0
                 else { return }
                 let isUnordered = ["listFeatures", "pullLocalExecutorJobs"].contains(call.operationID)
                 json.edit("/data") { rewrite($0, isUnordered: isUnordered) }
@@ -71,10 +71,10 @@ enum Variations {
     private final class Counter: Sendable {
         private let counts = Mutex<[String: Int]>([:])
 
-        func next(_ url: String) -> Int {
+        func next(_ operation: String) -> Int {
             counts.withLock { counts in
-                counts[url, default: 0] += 1
-                return counts[url, default: 0]
+                counts[operation, default: 0] += 1
+                return counts[operation, default: 0]
             }
         }
     }

@@ -117,6 +117,22 @@ def test_a_counter_may_lag(only):
     assert result.returncode == 0, result.stdout
 
 
+@pytest.mark.slow
+def test_a_lag_hides_no_leak():
+    def shares_totals(request, url, memory):
+        account = request.headers.get("X-Account-ID")
+        if request.path == "/jobs" and request.method == "POST":
+            memory["busy"] = memory.get("busy", account)
+        if request.path == "/executions/totals":
+            busy = replace(request, headers={**LOGIN, "X-Account-ID": memory.get("busy", account)})
+            late = counts_late(busy, url, memory)
+            return envelope(200, {**late.data, "accountId": int(account)})
+        if request.path.endswith("/executions") and request.method == "POST":
+            shares_totals(replace(request, method="GET", target="/api/v1/executions/totals", body=b""), url, memory)
+
+    assert "only another one writes" in breaches(contract(shares_totals, "isolation"))[0]
+
+
 def test_the_mocks_own_responses_are_the_same_byte_for_byte():
     paths = ["credentials", "projects", "executors", "jobs", "executions", "features", "ai/models", "ai/settings"]
 

@@ -40,6 +40,7 @@ struct Bystander: Sendable {
 
     /// - Parameter subject: What the other account has added meanwhile, such as `rows`.
     func checkThatNothingChanged(by subject: String) async throws(Stop) {
+        try? await test.letCountersSettle()
         for (operation, path, before) in reads {
             try await test.check("\(operation.id) does not count another account's \(subject)", operation.id) {
                 let client = operation.scope == .admin ? test.callers.admin ?? caller.client : caller.client

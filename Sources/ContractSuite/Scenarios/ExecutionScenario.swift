@@ -67,6 +67,7 @@ enum ExecutionScenario {
         let client = test.client
         try await test.check("the log can be filtered by job, project and state", "listExecutions") {
             let all = try await client.listExecutions(.init(limit: 100, jobID: job))
+            let filtered = test.recorder.last
             let reported = all.items.filter { $0.jobID == job && $0.uniqueID.hasPrefix("suite-") }
             try test.expectEqual(reported.count, rowCount, "reported rows:")
             try test.expectEqual(
@@ -78,6 +79,12 @@ enum ExecutionScenario {
                     some.total, Int64(all.items.count { $0.state == state }), "rows of state \(state):")
             }
             let project = try await client.listExecutions(.init(limit: 100, projectID: fixture.project))
+            if all.items.contains(where: { $0.jobID != job }) {
+                throw Mismatch(
+                    expected: "the filter jobId to apply", found: "rows of other jobs", source: filtered,
+                    formerExpected: project.total == all.total
+                        ? "rows of a job that does not exist: 0" : "rows of the project: 0")
+            }
             try test.expectEqual(project.total, all.total, "rows of the project:")
             let other = try await client.listExecutions(.init(limit: 100, jobID: RowID.unknown))
             try test.expectEqual(other.total, 0, "rows of a job that does not exist:")

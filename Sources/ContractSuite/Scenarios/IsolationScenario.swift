@@ -76,6 +76,8 @@ enum IsolationScenario {
         }
         _ = try await test.client.reportLocalExecutions(fixture.executor, reports)
         _ = try await test.reportedRows(of: job, prefix: "suite-", count: reports.count)
+        // Totals that lag would show a leak only later.
+        _ = try? await test.unrecorded.totalAndLog(of: .failed)
     }
 
     /// The other places where a request can name a row. The real server accepts any job in a report.

@@ -238,8 +238,8 @@ enum PagingScenario {
         return words.dropFirst().reduce(String(words[0])) { $0 + $1.prefix(1).uppercased() + $1.dropFirst() }
     }
 
-    private static func values(_ rows: [JSON], _ column: String) -> [String] {
-        rows.map { $0[camelCase(column)]?.text ?? "none" }
+    private static func values(_ rows: [JSON], _ column: String) -> [JSON] {
+        rows.map { Comparison().meaning(of: $0[camelCase(column)]) }
     }
 
     /// Rows in which the column is missing or null are ignored.

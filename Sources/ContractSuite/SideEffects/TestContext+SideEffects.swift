@@ -3,7 +3,8 @@ import ContractReport
 extension TestContext {
     /// Fails the current check. The changes are one finding, but a baseline that accepts one hides no other.
     func report(_ changes: [AccountView.Change], by request: Recorder.Recorded?) {
-        let found = "that " + changes.map(\.description).joined(separator: "; ")
+        let doubt = hasLaggingCounter ? "(counters lag here, so perhaps from an earlier request) " : ""
+        let found = "\(doubt)that " + changes.map(\.description).joined(separator: "; ")
         for change in changes {
             note(
                 Mismatch(
