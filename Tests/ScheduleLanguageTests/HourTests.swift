@@ -52,6 +52,10 @@ import Testing
         ("every hour on weekdays until 2am", "10:20", "asks"),
         ("every hour on weeknights from 7 to 9", "10:20", "0 19-21 * * 1-5, 10T19:00"),
         ("daily at 9am Feb 20-Mar 5", "10:20", "0 9 * * *, 20T09:00, 05T09:00"),
+        ("check overnight orders every hour from 9 to 5", "10:20", "0 9-17 * * *, 10T11:00"),
+        ("every hour overnight from 11 to 5", "10:20", "asks"),
+        ("every hour today from 9 to 11", "12:30", "0 21-23 * * *, 10T21:00, 10T23:00, note"),
+        ("every hour today until 3am", "00:30", "0 0-3 * * *, 10T01:00, 10T03:00"),
         ("every hour on the 25 of every month", "10:20", "0 * 25 * *, 25T00:00"),
     ])
     func theRunsOfAPrompt(prompt: String, time: String, expected: String) throws {

@@ -77,7 +77,7 @@ extension Reader {
     /// "US CST", "IST (India)", "CST in Chicago": the abbreviation is that of another place than the request's.
     private func isBesidePlace(_ index: Int) -> Bool {
         let places = (index - 1...index + 2).compactMap { ZoneNames.place(word($0)) }
-        return word(index - 1) == "us" || places.contains { $0 != ownZones[word(index)] }
+        return mentions("us usa american", in: index - 1..<index + 3) || places.contains { $0 != ownZones[word(index)] }
     }
 
     /// "at 12:30 *Eat* lunch", "at 6am *central* heating", "at 9am *Central* Africa Time"

@@ -31,7 +31,7 @@ struct Utterance {
         guard let index = verbIndex else { return .none }
         // "Deploy at 5pm" is one deployment, "run the backup at 3am" one a day.
         if reader.isWord(index, "deploy rerun launch release migrate")
-            || (0..<reader.count).contains(where: { reader.after($0, "it again") != nil })
+            || says("it again")
         {
             return .other
         }
@@ -52,13 +52,14 @@ struct Utterance {
     /// Whether the verb books a time slot: "book the room", "schedule a meeting".
     var isBooking: Bool { verbIndex.map { reader.isWord($0, "book block reserve schedule plan meet have") } ?? false }
 
+    /// Whether one of the phrases, which are separated by "|", occurs anywhere.
+    func says(_ phrases: StaticString) -> Bool { (0..<reader.count).contains { reader.after($0, phrases) != nil } }
+
     /// Whether a start has a clearer word than "from".
     var saysStart: Bool { reader.mentions("starting starts start beginning begins begin commencing effective") }
 
     /// Whether the task rules an evening hour out.
-    var mentionsMorning: Bool {
-        (0..<reader.count).contains { reader.after($0, "breakfast|morning|get up|get me up") != nil }
-    }
+    var mentionsMorning: Bool { says("breakfast|morning|get up|get me up") }
 
     /// Whether the task makes a morning hour doubtful.
     var mentionsEvening: Bool { reader.mentions("dinner supper bed bedtime evening") }

@@ -16,13 +16,17 @@ extension Interpreter {
 
     /// Makes a window of a start and an end without days, or of either if it applies to each of the schedule's days.
     /// "every 10 minutes until noon on weekdays" ends every day; "every 10 minutes until noon" ends today.
-    mutating func makeWindowOfBounds() {
+    mutating func makeWindowOfBounds() throws(Refusal) {
         guard let step = frame.timeStep, frame.windows.isEmpty, frame.start?.day == nil else { return }
         let window = Window(from: frame.start?.clock, to: frame.end?.day == nil ? frame.end?.clock : nil)
         let hasDays = frame.hasDay || frame.period != nil || frame.exceptions.contains(where: \.isOfDays)
         switch (window.from, window.to) {
         case (_?, _?): break
-        case (nil, _?) where hasDays: break
+        case (nil, let end?) where hasDays:
+            // "on weekdays until 2am" can be the end of each evening.
+            if frame.moments.isEmpty, !end.isAmbiguous, (1..<Self.endOfNight).contains(end.minuteOfDay) {
+                throw .clarify("window_not_said", "From when? Say for example 'from midnight to 2am'.")
+            }
         // "daily, every 8 hours starting at 2pm" goes on through the night.
         case (_?, nil) where frame.dayStep == .day && frame.period == nil && step.seconds >= 4 * 3600: return
         case (_?, nil) where hasDays || !frame.minutes.isEmpty:
@@ -36,8 +40,12 @@ extension Interpreter {
     /// Resolves am and pm in each window.
     mutating func settleWindows() throws(Refusal) {
         for (index, window) in frame.windows.enumerated() {
-            let isOvernight = window.from?.isAmbiguous == true && utterance.reader.mentions("overnight")
-            frame.windows[index] = try settled(window, part: isOvernight ? .night : frame.dayParts.first)
+            if let from = window.from, from.isAmbiguous, window.to?.isAmbiguous == true,
+                utterance.says("overnight from|overnight between")
+            {
+                throw .ambiguousHour(from.hour)
+            }
+            frame.windows[index] = try settled(window, part: frame.dayParts.first)
         }
         for index in frame.exceptions.indices {
             guard let window = frame.exceptions[index].window else { continue }
@@ -70,10 +78,6 @@ extension Interpreter {
         let from = window.from?.minuteOfDay ?? 0
         guard let to = window.to else { return MinutesOfDay(from..<1440) }
         var end = to.minuteOfDay
-        // "on weekdays until 2am" can be the end of each evening.
-        if window.from == nil, (1..<Self.endOfNight).contains(end) {
-            throw .clarify("window_not_said", "From when? Say for example 'from midnight to 2am'.")
-        }
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
         let isHourly = (frame.timeStep?.seconds ?? 0) % 3600 == 0
         // An end such as 17:45 or 16:59 names the last run, not a closing time.

@@ -13,12 +13,13 @@ struct Interpreter {
     var isDayAssumed = false
 
     mutating func schedule() throws(Refusal) -> Schedule {
+        noteOwnZone()
         try makeStep()
         makePeriod()
         try checkFrame()
         try checkEnds()
         try moveTimeToStart()
-        makeWindowOfBounds()
+        try makeWindowOfBounds()
         try settleWindows()
         try settleBounds()
         try boundByMoment()
@@ -27,6 +28,12 @@ struct Interpreter {
         let meaning: Meaning = isRecurring ? .recurring(try recurrence()) : .once(try instants())
         return Schedule(
             meaning: meaning, zone: calendar.zone, notes: notes + halfOfDay.notes, isDayAssumed: isDayAssumed)
+    }
+
+    private mutating func noteOwnZone() {
+        let reader = utterance.reader
+        guard let zone = frame.zone, let name = reader.tokens.first(where: { reader.ownZones[$0.text] == zone }) else { return }
+        notes.append("\(name.text.uppercased()) is assumed to be the time of \(zone)")
     }
 
     /// Converts "4 times an hour" and "at 20 past" to intervals, so that the same bounds and checks apply to them.

@@ -44,7 +44,7 @@ extension Tokenizer {
             "md" where isAlone || first.end > at + 4:
             guard isBoundary(last.end) else { return false }
             // In `Feb 10-Mar 5`, the dash joins two dates.
-            let isRange = first.count > 0 && tokens.last.flatMap { Lexicon.month($0.text) } != nil
+            let isRange = first.count > 0 && tokens.last { $0.text != "." }.flatMap { Lexicon.month($0.text) } != nil
             add(first.count > 0 ? .ordinal(first.value) : .word, at..<first.end)
             if has("-/.", at: at), !isRange { at += 1 }
             return true
