@@ -66,7 +66,7 @@ enum SubtleMutations {
         Mutation(
             "dates are in another zone", sees: "projects", of: ["getProject"],
             .json(200) {
-                $0.edit("/data/dateCreated") { .string(($0.stringValue ?? "").replacing("Z", with: "+00:00")) }
+                $0.edit("/data/dateCreated") { .string(($0.stringValue ?? "").replacing("Z", with: "+01:00")) }
             }),
         Mutation(
             "the last run is logged an hour late", sees: "local-executors", of: ["listExecutions"],

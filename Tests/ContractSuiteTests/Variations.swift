@@ -33,7 +33,14 @@ enum Variations {
         Mutation(
             "features come in another order", sees: "features", of: ["listFeatures"],
             .json(200) { $0.edit("/data") { .array(($0.arrayValue ?? []).reversed()) } }),
-        Mutation("an unused AI setting is null", sees: "ai-settings", of: ["getAISettings"], .set(200, "/data/model", JSON.null)),
+        Mutation(
+            "an unused AI setting is null", sees: "ai-settings", of: ["getAISettings"],
+            .set(200, "/data/model", JSON.null)),
+        Mutation(
+            "a read writes UTC as an offset", sees: "projects", of: ["getProject"],
+            .json(200) {
+                $0.edit("/data/dateCreated") { .string(($0.stringValue ?? "").replacing("Z", with: "+00:00")) }
+            }),
         Mutation("the totals lag", sees: "local-executors", of: ["getExecutionTotals"], .late),
         Mutation(
             "an update writes an unset field in another way", sees: "consistency", of: ["updateJob"],

@@ -53,11 +53,12 @@ def test_a_wrong_id_is_one_finding_and_costs_no_row(cluster, command, kind, wron
     with gateway(respond) as front:
         result = run(*command, "--base-url", front.url, *(OPERATOR if kind == "account" else USER))
     assert users_data(cluster) == before
+    source = "a task's IDs do not lead to its jobs: its output" if kind == "job" else "the server"
     if command == ["calibrate"]:
-        assert result.returncode == 2 and f"the server named {kind} {wrong} " in result.stderr
+        assert result.returncode == 2 and f"{source} named {kind} {wrong} " in result.stderr
     else:
         (finding,) = json.loads(result.stdout)["findings"]
-        assert result.returncode == 1 and finding["sentence"].startswith(f"the server named {kind} {wrong} ")
+        assert result.returncode == 1 and finding["sentence"].startswith(f"{source} named {kind} {wrong} ")
 
 
 def test_no_write_names_a_row_of_the_user_or_spends_an_execution(cluster):

@@ -13,8 +13,14 @@ struct Counter: Sendable {
     /// - Parameter settles: False if the counter is known to have settled.
     init(_ test: TestContext, settles: Bool = true, _ read: @escaping @Sendable () async throws -> Int64) async throws {
         (self.test, self.read, hasSettled) = (test, read, test.hasLaggingCounter)
-        if settles { try await test.letCountersSettle() }
+        if settles { try await test.letCountersSettle(reading: read) }
         before = try await read()
+    }
+
+    /// Waits until a counter shows all earlier writes. It reads first, since a cache may refresh only when it is read.
+    static func settle<Value>(reading read: () async throws -> Value) async throws {
+        _ = try await read()
+        try await Task.sleep(for: lag)
     }
 
     /// Waits briefly for a change that `isComplete` accepts, and returns the change so far.
@@ -28,7 +34,7 @@ struct Counter: Sendable {
     ///   - expected: The results that need no second look.
     ///   - send: Repeats the request, in case the first reading lacked an earlier write.
     func change(expecting expected: [Int64], repeating send: () async throws -> Void) async throws -> Int64 {
-        if hasSettled { try await test.letCountersSettle() }
+        if hasSettled { try await test.letCountersSettle(reading: read) }
         let first = try await read() &- before
         if expected.contains(first) || test.isCached { return first }
         if try await change(until: { $0 != 0 }) == 0 { return 0 }
@@ -37,7 +43,7 @@ struct Counter: Sendable {
         if settled != first { test.noteLaggingCounter() }
         if expected.contains(settled) || hasSettled || settled == first && !expected.contains(0) { return settled }
         try await send()
-        try await Task.sleep(for: Counter.lag)
+        try await Counter.settle(reading: read)
         return try await read() &- before &- settled
     }
 
@@ -53,8 +59,10 @@ extension TestContext {
 
     fileprivate func noteLaggingCounter() { recorder.state.withLock { $0.hasLaggingCounter = true } }
 
-    /// Waits until the counters show all earlier writes, on a server whose counters have lagged.
-    func letCountersSettle() async throws { if hasLaggingCounter { try await Task.sleep(for: Counter.lag) } }
+    /// Waits only on a server whose counters have lagged.
+    func letCountersSettle<Value>(reading read: () async throws -> Value) async throws {
+        if hasLaggingCounter { try await Counter.settle(reading: read) }
+    }
 
     /// Reads a counter until it has the expected value or can lag no longer, and returns the last reading.
     func counter<Value>(_ read: () async throws -> Value, until isExpected: (Value) -> Bool) async throws -> Value {

@@ -32,7 +32,7 @@ struct Timeline: Sendable {
         }
         let account = try await accounts.account(for: .runs)
         await accounts.provideExecutions(in: account, test.recorder, timeout: test.options.timeout)
-        try await test.letCountersSettle()
+        try await test.letCountersSettle { try? await test.unrecorded.callers.admin?.getExecutionCount(account) }
         var context = test
         context.callers.home = try await test.caller(in: account, by: admin)
         return context

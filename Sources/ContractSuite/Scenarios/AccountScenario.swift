@@ -139,7 +139,7 @@ enum AccountScenario {
                 let before = try await values()
                 let response = try await test.raw(method, "/accounts/\(id)\(path)", body, as: .client(admin))
                 guard response.status < 300 else { throw test.skipped(because: "the request failed") }
-                try await test.letCountersSettle()
+                try await test.letCountersSettle(reading: values)
                 test.compare(
                     try await values(), before, by: Comparison(), "the other values to stay", response.source,
                     except: [changed])

@@ -7,40 +7,44 @@ import WireJSON
 
 /// An account in which nothing happens. Whatever it can read must stay the same while another account writes.
 struct Bystander: Sendable {
+    private typealias Read = (operation: Operation, path: String, data: JSON)
+
     private let caller: Caller
     private let test: TestContext
-    private var reads: [(operation: Operation, path: String, before: JSON)] = []
+    private let now: Instant
+    private var reads: [Read] = []
 
     /// Reads every operation that describes one account, or returns nil if the set-up fails.
     static func watching(_ test: TestContext) async throws(Stop) -> Bystander? {
         guard let admin = test.callers.admin, let accounts = test.callers.accounts else { return nil }
         return try await test.check("an account without rows can be read") {
             let caller = try await test.caller(in: accounts.account(for: .features), by: admin)
-            try await test.letCountersSettle()
-            var bystander = Bystander(caller: caller, test: test)
             let now =
                 try await caller.client.getCredential(caller.credentialID).dateCreated?.instant ?? test.recorder.wall()
-            for operation in test.document.operations where operation.method == "GET" && !operation.isDeprecated {
-                let isList = operation.needsAccount && !operation.pathTemplate.contains("{")
-                guard isList || operation.pathTemplate.hasPrefix("/accounts/{id}") else { continue }
-                let path = operation.path(id: String(caller.account), around: now.rfc3339())
-                if Comparison(path, test).isDeclared, let before = await bystander.reader.get(path),
-                    before.status == 200
-                {
-                    bystander.reads.append((operation, path, before.data))
-                }
-            }
+            var bystander = Bystander(caller: caller, test: test, now: now)
+            try await test.letCountersSettle(reading: bystander.readAll)
+            bystander.reads = await bystander.readAll()
             return bystander
         }
     }
 
-    private var reader: RowReader {
-        RowReader(recorder: test.recorder, account: String(caller.account), timeout: test.options.timeout)
+    private func readAll() async -> [Read] {
+        let reader = RowReader(recorder: test.recorder, account: String(caller.account), timeout: test.options.timeout)
+        var reads: [Read] = []
+        for operation in test.document.operations where operation.method == "GET" && !operation.isDeprecated {
+            let isList = operation.needsAccount && !operation.pathTemplate.contains("{")
+            guard isList || operation.pathTemplate.hasPrefix("/accounts/{id}") else { continue }
+            let path = operation.path(id: String(caller.account), around: now.rfc3339())
+            if Comparison(path, test).isDeclared, let response = await reader.get(path), response.status == 200 {
+                reads.append((operation, path, response.data))
+            }
+        }
+        return reads
     }
 
     /// - Parameter subject: What the other account has added meanwhile, such as `rows`.
     func checkThatNothingChanged(by subject: String) async throws(Stop) {
-        try? await test.letCountersSettle()
+        try? await test.letCountersSettle(reading: readAll)
         for (operation, path, before) in reads {
             try await test.check("\(operation.id) does not count another account's \(subject)", operation.id) {
                 let client = operation.scope == .admin ? test.callers.admin ?? caller.client : caller.client

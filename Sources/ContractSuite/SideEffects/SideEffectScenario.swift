@@ -69,7 +69,10 @@ struct SideEffectScenario: Sendable {
         _ = try await quota?.change { $0 > 0 }
         _ = try await successes.change { $0 > 0 }
         // The AI counters may still lack what an earlier scenario did in this account.
-        if !test.permissions.isMock || test.hasLaggingCounter { try await Task.sleep(for: Counter.lag) }
+        if !test.permissions.isMock || test.hasLaggingCounter {
+            let account = test.home.account
+            try await Counter.settle { await AccountView(AccountView.aiCounters(of: account), of: account, test) }
+        }
     }
 
     private mutating func checkReads() async throws(Stop) {

@@ -26,7 +26,9 @@ struct HalfOfDay {
         guard clock.isAmbiguous else { return clock }
         let (morning, evening) = (clock.am.minuteOfDay + length, clock.pm.minuteOfDay + length)
         if clock.hour == 12 { return day == .unnamed && now >= evening ? assuming(clock.pm) : clock.pm }
-        if day == .today, evening <= 24 * 60, (morning..<evening).contains(now) { return length > 0 ? assuming(clock.pm) : clock.pm }
+        if day == .today, evening <= 24 * 60, (morning..<evening).contains(now) {
+            return length > 0 ? assuming(clock.pm) : clock.pm
+        }
         if utterance.reader.isAlarm, clock.hour > 3 { return clock.am }
         let isSoon = day == .unnamed && (evening - Self.soon..<evening).contains(now)
         if isSoon, clock.hour >= 6, utterance.verb != .job, !utterance.mentionsMorning { return assuming(clock.pm) }

@@ -32,7 +32,9 @@ struct Interpreter {
 
     private mutating func noteOwnZone() {
         let reader = utterance.reader
-        guard let zone = frame.zone, let name = reader.tokens.first(where: { reader.ownZones[$0.text] == zone }) else { return }
+        guard let zone = frame.zone, let name = reader.tokens.first(where: { reader.ownZones[$0.text] == zone }) else {
+            return
+        }
         notes.append("\(name.text.uppercased()) is assumed to be the time of \(zone)")
     }
 
