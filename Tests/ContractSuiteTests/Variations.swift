@@ -34,7 +34,7 @@ enum Variations {
             "features come in another order", sees: "features", of: ["listFeatures"],
             .json(200) { $0.edit("/data") { .array(($0.arrayValue ?? []).reversed()) } }),
         Mutation(
-            "an unused AI setting is null", sees: "ai-settings", of: ["getAISettings"],
+            "an unused AI setting is null", sees: "ai-settings", of: ["getAISettings", "getAccountAISettings"],
             .set(200, "/data/model", JSON.null)),
         Mutation(
             "a read writes UTC as an offset", sees: "projects", of: ["getProject"],

@@ -16,7 +16,7 @@ extension Probe {
         },
         Probe("settings-without-model") { server in
             let settings = try await server.read("/ai/settings")
-            let count = ["provider", "model"].count { settings[$0] != nil }
+            let count = ["provider", "model"].count { !settings.field($0).isNull }
             return Result(
                 present: count == 0 && settings["account_id"] != nil, absent: count == 2,
                 "AI settings have \(count) of the top-level fields provider and model")

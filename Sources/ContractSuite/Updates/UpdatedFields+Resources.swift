@@ -108,7 +108,7 @@ extension UpdatedFields {
             return "/ai/settings"
         } change: { field, stored in
             switch field {
-            case "provider" where stored[field] == nil, "model" where stored[field] == nil:
+            case "provider" where stored.field(field).isNull, "model" where stored.field(field).isNull:
                 throw test.skipped(because: "the server does not return \(field)")
             case "provider": Change(value: "anthropic", companions: ["model": ""])
             case "model": Change(value: "gpt-4o-mini", companions: ["provider": "openai"])

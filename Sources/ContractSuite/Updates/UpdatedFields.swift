@@ -64,9 +64,7 @@ struct UpdatedFields {
         try test.expect(response, status: 200)
         if change.isSecret { test.recorder.keepSecret(change.value.stringValue ?? "", "an updated secret") }
         let after = try test.expect(try await test.raw("GET", path), status: 200).data
-        if known == nil, after.field(field).isNull {
-            throw test.skipped(because: "the server does not return \(field)")
-        }
+        if known == nil, after[field] == nil { throw test.skipped(because: "the server does not return \(field)") }
         let stored = after.field(field)
         if change.isSecret {
             // Executors leave their secrets out, and AI settings mask theirs.
