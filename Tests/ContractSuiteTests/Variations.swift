@@ -41,6 +41,13 @@ enum Variations {
             .json(200) {
                 $0.edit("/data/dateCreated") { .string(($0.stringValue ?? "").replacing("Z", with: "+00:00")) }
             }),
+        Mutation(
+            "a project's unset author is null if the mock omits it, and the reverse", sees: "consistency",
+            of: ["getProject"],
+            .json(200) { json in
+                let author = json["data"]?["modifiedBy"]
+                json.set("/data/modifiedBy", author?.isNull == true ? JSON?.none : author ?? JSON.null)
+            }),
         Mutation("the totals lag", sees: "local-executors", of: ["getExecutionTotals"], .late),
         Mutation(
             "an update writes an unset field in another way", sees: "consistency", of: ["updateJob"],

@@ -56,6 +56,9 @@ import Testing
         ("every hour overnight from 11 to 5", "10:20", "asks"),
         ("every hour today from 9 to 11", "12:30", "0 21-23 * * *, 10T21:00, 10T23:00, note"),
         ("every hour today until 3am", "00:30", "0 0-3 * * *, 10T01:00, 10T03:00"),
+        ("every hour from Friday 9pm until 2am", "10:20", "0 0-2,21-23 * * *, 12T21:00, note"),
+        ("I need to be woken at 5 tomorrow", "10:20", "11T05:00"),
+        ("set an alarm to fetch the children at 5", "10:20", "11T05:00, note"),
         ("every hour on the 25 of every month", "10:20", "0 * 25 * *, 25T00:00"),
     ])
     func theRunsOfAPrompt(prompt: String, time: String, expected: String) throws {
@@ -79,6 +82,9 @@ import Testing
         ("MST", "America/Phoenix", "America/Phoenix"), ("IST", "Europe/Dublin", "Europe/Dublin"),
         ("CST", "Asia/Shanghai", "Asia/Shanghai"), ("MST", "America/Chicago", "America/Denver"),
         ("GMT", "Europe/London", "UTC"), ("US CST", "Asia/Shanghai", "America/Chicago"),
+        ("U.S. CST", "Asia/Shanghai", "America/Chicago"), ("PST in the US", "Asia/Manila", "America/Los_Angeles"),
+        ("CST (United States)", "Asia/Shanghai", "America/Chicago"),
+        ("MST remind us to water", "America/Phoenix", "America/Phoenix"),
     ])
     func anAbbreviationIsThatOfTheRequestsZone(name: String, zone: String, expected: String) throws {
         #expect(try jobs("every day at 9am \(name)", in: zone).first?.timezone == expected)

@@ -133,6 +133,18 @@ def test_a_lag_hides_no_leak():
     assert "only another one writes" in breaches(contract(shares_totals, "isolation"))[0]
 
 
+@pytest.mark.slow
+def test_a_lag_hides_no_side_effect():
+    def adds_a_token(request, url, memory):
+        if request.path.endswith("/archive"):
+            account = request.headers["X-Account-ID"]
+            headers = {**LOGIN, "X-Account-ID": account}
+            Request("PUT", f"/api/v1/accounts/{account}/tokens/add", headers, b'{"amount":1}').send(url)
+        return counts_late(request, url, memory)
+
+    assert "tokens" in breaches(contract(adds_a_token, "side-effects"))[0]
+
+
 def test_the_mocks_own_responses_are_the_same_byte_for_byte():
     paths = ["credentials", "projects", "executors", "jobs", "executions", "features", "ai/models", "ai/settings"]
 

@@ -127,6 +127,7 @@ enum AccountScenario {
                 "executionCount": .int(count.executionCount), "tokens": .int(count.tokens),
             ]
         }
+        try? await test.letCountersSettle(reading: values)
         let name = JSON.string(SuiteAccounts.Purpose.balances.name)
         for (operation, method, path, body, changed) in [
             ("addFeatureToAccount", "PUT", "/feature", ["featureId": 5], "features"),

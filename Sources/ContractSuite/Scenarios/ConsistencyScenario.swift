@@ -130,11 +130,13 @@ enum ConsistencyScenario {
             let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
             // ``Ownership`` reports a response with the wrong ID.
             guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
+            // Another check reports a field that was sent and not stored.
+            let lost = kind.update.keys.filter { result.after.field($0).isNull }
             // The first update's response is compared, because it must not be the row as it was before.
             test.compare(
                 result.response.data, result.after, by: comparison, "the response to be the updated row",
                 result.response.source,
-                except: ["dateModified"] + absent(from: result.after, butIn: result.response.data))
+                except: ["dateModified"] + lost + absent(from: result.after, butIn: result.response.data))
         }
     }
 

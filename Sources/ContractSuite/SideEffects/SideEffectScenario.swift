@@ -56,7 +56,7 @@ struct SideEffectScenario: Sendable {
     private static func reportRun(of rows: SampleRows) async throws {
         let test = rows.test
         let quota = await Counter.quotaIfCountable(test)
-        let successes = try await Counter(test, settles: false) { try await test.client.getExecutionTotals().success }
+        let successes = try await test.client.getExecutionTotals().success
         try test.expect(await rows.send(rows.report(state: .success)), status: 200)
         // `pollLog` would keep the check that demands this row from reporting its absence.
         if test.recorder.state.withLock({ $0.hasStalledLog }) { throw test.skipped(because: SkipReason.stalledLog) }
@@ -66,8 +66,8 @@ struct SideEffectScenario: Sendable {
             $0
         }
         if !isLogged { throw test.skipped(because: "the execution log has not shown a reported run") }
+        _ = try await test.counter({ try await test.client.getExecutionTotals() }) { $0.success > successes }
         _ = try await quota?.change { $0 > 0 }
-        _ = try await successes.change { $0 > 0 }
         // The AI counters may still lack what an earlier scenario did in this account.
         if !test.permissions.isMock || test.hasLaggingCounter {
             let account = test.home.account
@@ -121,6 +121,9 @@ struct SideEffectScenario: Sendable {
             "deleteProject changes only its row and its jobs", rows.deletion(of: rows.project),
             naming: [rows.project, rows.job, rows.localJob])
         try await check("archiveCredential changes only its row", others.archiving, naming: [others.credential])
+        guard test.hasLaggingCounter else { return }
+        try? await Task.sleep(for: Counter.lag)
+        try await check("no side effect shows late", Request("listJobs", "GET", "/jobs"))
     }
 
     /// - Returns: The names of the items that have changed although the request does not name them.

@@ -27,7 +27,8 @@ extension Reader {
 
     /// "wake me at 6", "alarm 6.40"; not "remind me to buy a smoke alarm"
     var isAlarm: Bool {
-        (mentions("wake") || mentions("alarm") && !(mentions("remind") && mentions("to about"))) && !mentions("nap")
+        (mentions("wake woken") || mentions("alarm") && !(mentions("remind") && mentions("to about")))
+            && !mentions("nap")
     }
 
     /// Returns true for "pm", false for "am" and nil for any other token.

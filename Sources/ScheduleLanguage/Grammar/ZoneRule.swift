@@ -77,7 +77,11 @@ extension Reader {
     /// "US CST", "IST (India)", "CST in Chicago": the abbreviation is that of another place than the request's.
     private func isBesidePlace(_ index: Int) -> Bool {
         let places = (index - 1...index + 2).compactMap { ZoneNames.place(word($0)) }
-        return mentions("us usa american", in: index - 1..<index + 3) || places.contains { $0 != ownZones[word(index)] }
+        let isAmerican = (index - 2..<index + 5).clamped(to: tokens.indices).contains {
+            isWord($0, "usa america american states") || tokens[$0].text.lowercased().hasPrefix("u.s")
+                || word($0) == "us" && (abs($0 - index) == 1 || tokens[$0].isCapitalised)
+        }
+        return isAmerican || places.contains { $0 != ownZones[word(index)] }
     }
 
     /// "at 12:30 *Eat* lunch", "at 6am *central* heating", "at 9am *Central* Africa Time"

@@ -29,7 +29,10 @@ struct HalfOfDay {
         if day == .today, evening <= 24 * 60, (morning..<evening).contains(now) {
             return length > 0 ? assuming(clock.pm) : clock.pm
         }
-        if utterance.reader.isAlarm, clock.hour > 3 { return clock.am }
+        if utterance.reader.isAlarm, clock.hour > 3 {
+            // "set an alarm to fetch the children" wakes nobody.
+            return utterance.says("remind|alarm to") ? assuming(clock.am) : clock.am
+        }
         let isSoon = day == .unnamed && (evening - Self.soon..<evening).contains(now)
         if isSoon, clock.hour >= 6, utterance.verb != .job, !utterance.mentionsMorning { return assuming(clock.pm) }
         if clock.hour > 6 { return day == .recurring && !utterance.mentionsEvening ? clock.am : assuming(clock.am) }

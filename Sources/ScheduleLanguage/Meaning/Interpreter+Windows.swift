@@ -39,6 +39,10 @@ extension Interpreter {
 
     /// Resolves am and pm in each window.
     mutating func settleWindows() throws(Refusal) {
+        // "every hour from Friday 9pm until 2am" can also be one night.
+        if !frame.windows.isEmpty, frame.start?.day != nil, frame.end == nil, !frame.hasDay {
+            notes.append("those hours are assumed to repeat every day")
+        }
         for (index, window) in frame.windows.enumerated() {
             if let from = window.from, from.isAmbiguous, window.to?.isAmbiguous == true,
                 utterance.says("overnight from|overnight between")
