@@ -1,6 +1,7 @@
 """A run only reads until a restarted node is quiet. NodeActivityTests.swift has the windows."""
 
 import json
+import time
 from datetime import datetime, timedelta, timezone
 from email.utils import format_datetime
 
@@ -23,12 +24,19 @@ def busy(second):
     return envelope(200, [{"jobId": second, "executionTime": date(second + 3).isoformat()}])
 
 
-def against(schedule_queue, *command, version=2):
-    """Runs a command on a node whose clock gains 50 s after each reading. Returns the seconds of the writes too."""
-    second, writes = 0, []
+def against(schedule_queue, *command, version=2, too_fast=None):
+    """Runs a command on a node whose clock gains 50 s after each reading. Returns the seconds of the writes too.
+
+    During the wait, a request that follows another within half a second gets the status `too_fast`.
+    """
+    second, writes, next_turn = 0, [], 0
 
     def respond(request):
-        nonlocal second
+        nonlocal second, next_turn
+        if too_fast and not writes and request.path.startswith("/cluster/"):
+            if time.monotonic() < next_turn:
+                return envelope(too_fast, "slow down")
+            next_turn = time.monotonic() + 0.5
         if request.method != "GET":
             writes.append(second)
         if not request.path.startswith("/cluster/dump/"):
@@ -77,6 +85,12 @@ def test_a_dump_that_fails_for_a_moment_is_read_again(status):
 
     result, writes = against(briefly_failing, *CONTRACT)
     assert (result.returncode, writes) == (2, []) and "may run only once" in result.stderr
+
+
+@pytest.mark.parametrize("status, version", [(429, 2), (503, 1)], ids=["restarted node", "new node"])
+def test_a_rate_limit_only_slows_the_wait(status, version):
+    result, writes = against(lambda _: envelope(200, []), *CONTRACT, version=version, too_fast=status)
+    assert result.returncode == 0 and writes and "could not be read" not in result.stderr, result.stderr
 
 
 @pytest.mark.parametrize("status, code, text", [(500, 0, "could not be read"), (503, 2, "schedule-queue returns 503")])

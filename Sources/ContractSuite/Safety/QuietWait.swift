@@ -106,10 +106,11 @@ struct QuietWait {
 
     /// Returns nil if the server clearly refuses the list, or has it in another form.
     private mutating func list(_ path: String) async throws(Unavailable) -> [JSON]? {
-        let request = TransportRequest(
-            method: "GET", url: "\(admin.baseURL)/api/v1/cluster/\(path)", headers: RawCaller.client(admin).headers)
-        guard let response = try? await RawResponse(recorder.once(request, timeout: options.timeout)) else {
-            throw Unavailable(path: path, status: nil)
+        var response = try await get(path)
+        // If only the whole reading were repeated, a rate limit would refuse its second request every time.
+        for _ in 1...3 where [429, 503].contains(response.status) {
+            try? await Task.sleep(for: .seconds(1))
+            response = try await get(path)
         }
         now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
         if [401, 403, 404, 405].contains(response.status) { return nil }
@@ -123,6 +124,15 @@ struct QuietWait {
         }
         warnOnce(unreadable: path)
         return nil
+    }
+
+    private func get(_ path: String) async throws(Unavailable) -> RawResponse {
+        let request = TransportRequest(
+            method: "GET", url: "\(admin.baseURL)/api/v1/cluster/\(path)", headers: RawCaller.client(admin).headers)
+        guard let response = try? await recorder.once(request, timeout: options.timeout) else {
+            throw Unavailable(path: path, status: nil)
+        }
+        return RawResponse(response)
     }
 }
 

@@ -66,7 +66,11 @@ struct SideEffectScenario: Sendable {
             $0
         }
         if !isLogged { throw test.skipped(because: "the execution log has not shown a reported run") }
-        _ = try await test.counter({ try await test.client.getExecutionTotals() }) { $0.success > successes }
+        _ = try await test.counter {
+            try await test.client.getExecutionTotals()
+        } until: {
+            $0.success > successes
+        }
         _ = try await quota?.change { $0 > 0 }
         // The AI counters may still lack what an earlier scenario did in this account.
         if !test.permissions.isMock || test.hasLaggingCounter {
