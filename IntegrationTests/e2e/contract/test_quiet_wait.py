@@ -109,11 +109,29 @@ def test_a_server_that_is_still_starting_gets_no_verdict(command, login):
 
 
 @pytest.mark.slow
-def test_a_node_that_ends_during_the_wait_ends_the_run():
-    def ended(_):
+@pytest.mark.parametrize("silent_paths, code", [("/", 2), ("/cluster/", 0)], ids=["node", "dumps"])
+def test_half_a_minute_of_silence_ends_the_run_only_if_the_whole_node_is_silent(silent_paths, code):
+    since = None
+
+    def respond(request):
+        nonlocal since
+        if not since and request.path.startswith("/cluster/dump/"):
+            since = time.monotonic()
+        if since and time.monotonic() < since + 30 and request.path.startswith(silent_paths):
+            raise ConnectionError
+        return request.send(url)
+
+    with mock(no_admin=True) as url, gateway(respond) as front:
+        result = run(*CONTRACT, "--base-url", front.url, *OPERATOR)
+    assert (result.returncode, "stopped responding" in result.stderr) == (code, code == 2), result.stderr
+
+
+@pytest.mark.slow
+def test_a_dump_that_never_responds_ends_the_run():
+    def silent(_):
         raise ConnectionError
 
-    result, writes = against(ended, *CONTRACT, "--may-harm")
+    result, writes = against(silent, *CONTRACT, "--may-harm")
     assert (result.returncode, writes) == (2, []) and "stopped responding" in result.stderr
 
 

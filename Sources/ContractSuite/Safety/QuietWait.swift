@@ -11,6 +11,9 @@ struct QuietWait {
         "Run it while nobody uses the node. If the node is cured or does not have this fault, set "
         + "\"running-jobs-are-requeued\": false in the quirks of a profile file (see real-clusters.md)"
 
+    /// A node that responds to nothing for this long has ended.
+    private static let silenceLimit = Duration.seconds(20)
+
     /// A dump that may be readable at the next try.
     private struct Unavailable: Error {
         let path: String
@@ -24,6 +27,7 @@ struct QuietWait {
     private var newestRow: Instant?
     /// The server's time.
     private var now: Instant
+    private var lastResponse = ContinuousClock.now
     private var isRestarted = false
     private var isOverdue = false
     private var readablePaths: Set<String> = []
@@ -49,6 +53,7 @@ struct QuietWait {
         var announced: Set<String> = []
         while let (goal, finding) = obstacle {
             if Task.isCancelled { throw CouldNotRun("interrupted") }
+            if await hasEnded() { throw CouldNotRun("\(Pace.silence). Nothing was written") }
             let node = isRestarted ? "the node has been restarted" : "the node may have been restarted"
             if isOverdue {
                 let reason = "\(node), and was not quiet within \(text): \(finding), so this run could end the node"
@@ -62,6 +67,11 @@ struct QuietWait {
             isOverdue = max(.milliseconds((now - began.onServer).milliseconds), .now - began.here) >= limit
             obstacle = await read()
         }
+    }
+
+    private mutating func hasEnded() async -> Bool {
+        guard .now - lastResponse >= Self.silenceLimit else { return false }
+        return await get("healthcheck") == nil
     }
 
     /// Returns what to wait for, and what to report if that does not come. It returns nil if the run may begin.
@@ -106,12 +116,13 @@ struct QuietWait {
 
     /// Returns nil if the server clearly refuses the list, or has it in another form.
     private mutating func list(_ path: String) async throws(Unavailable) -> [JSON]? {
-        var response = try await get(path)
+        var response = await get("cluster/\(path)")
         // If only the whole reading were repeated, a rate limit would refuse its second request every time.
-        for _ in 1...3 where [429, 503].contains(response.status) {
+        for _ in 1...3 where [429, 503].contains(response?.status) {
             try? await Task.sleep(for: .seconds(1))
-            response = try await get(path)
+            response = await get("cluster/\(path)")
         }
+        guard let response else { throw Unavailable(path: path, status: nil) }
         now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
         if [401, 403, 404, 405].contains(response.status) { return nil }
         if response.status < 400 {
@@ -126,12 +137,11 @@ struct QuietWait {
         return nil
     }
 
-    private func get(_ path: String) async throws(Unavailable) -> RawResponse {
+    private mutating func get(_ path: String) async -> RawResponse? {
         let request = TransportRequest(
-            method: "GET", url: "\(admin.baseURL)/api/v1/cluster/\(path)", headers: RawCaller.client(admin).headers)
-        guard let response = try? await recorder.once(request, timeout: options.timeout) else {
-            throw Unavailable(path: path, status: nil)
-        }
+            method: "GET", url: "\(admin.baseURL)/api/v1/\(path)", headers: RawCaller.client(admin).headers)
+        guard let response = try? await recorder.once(request, timeout: options.timeout) else { return nil }
+        lastResponse = .now
         return RawResponse(response)
     }
 }
