@@ -93,6 +93,28 @@ def test_a_rate_limit_only_slows_the_wait(status, version):
     assert result.returncode == 0 and writes and "could not be read" not in result.stderr, result.stderr
 
 
+def test_the_wait_obeys_retry_after():
+    readings = []
+
+    def limited_once(_):
+        readings.append(time.monotonic())
+        if len(readings) > 1:
+            return envelope(200, [])
+        response = envelope(429, "slow down")
+        response.headers["Retry-After"] = "2"
+        return response
+
+    result, _ = against(limited_once, *CONTRACT)
+    assert result.returncode == 0 and readings[1] - readings[0] >= 2
+
+
+def test_a_retry_after_beyond_max_wait_ends_the_run():
+    response = envelope(429, "slow down")
+    response.headers["Retry-After"] = "86400"
+    result, writes = against(lambda _: response, *CONTRACT)
+    assert (result.returncode, writes) == (2, []) and "--max-wait" in result.stderr
+
+
 @pytest.mark.parametrize("status, code, text", [(500, 0, "could not be read"), (503, 2, "schedule-queue returns 503")])
 def test_a_dump_that_fails_until_the_limit(status, code, text):
     result, writes = against(lambda _: envelope(status, "no"), *CONTRACT)

@@ -18,6 +18,8 @@ struct QuietWait {
     private struct Unavailable: Error {
         let path: String
         let status: Int?
+        /// Set if that try would have to wait for longer than `--max-wait`.
+        var reasonToStop: String?
     }
 
     private let admin: Scheduler0
@@ -48,7 +50,7 @@ struct QuietWait {
     private mutating func untilQuiet() async throws(CouldNotRun) {
         let limit = max(options.timeout * 3, .seconds(90))
         let text = TestContext.text(limit)
-        var obstacle = await read()
+        var obstacle = try await read()
         let began = (onServer: now, here: ContinuousClock.now)
         var announced: Set<String> = []
         while let (goal, finding) = obstacle {
@@ -65,7 +67,7 @@ struct QuietWait {
             if announced.insert(goal).inserted { options.inform("\(node); waiting \(goal) (at most \(text) in all)") }
             try? await Task.sleep(for: .seconds(1))
             isOverdue = max(.milliseconds((now - began.onServer).milliseconds), .now - began.here) >= limit
-            obstacle = await read()
+            obstacle = try await read()
         }
     }
 
@@ -75,10 +77,11 @@ struct QuietWait {
     }
 
     /// Returns what to wait for, and what to report if that does not come. It returns nil if the run may begin.
-    private mutating func read() async -> (goal: String, finding: String)? {
+    private mutating func read() async throws(CouldNotRun) -> (goal: String, finding: String)? {
         do {
             return try await obstacle().map { ($0.goal, $0.finding) }
         } catch {
+            if let reason = error.reasonToStop { throw CouldNotRun("\(reason). Nothing was written") }
             let finding = error.status.map { "/cluster/\(error.path) returns \($0)" } ?? Pace.silence
             return ("until /cluster/\(error.path) can be read", finding)
         }
@@ -116,13 +119,7 @@ struct QuietWait {
 
     /// Returns nil if the server clearly refuses the list, or has it in another form.
     private mutating func list(_ path: String) async throws(Unavailable) -> [JSON]? {
-        var response = await get("cluster/\(path)")
-        // If only the whole reading were repeated, a rate limit would refuse its second request every time.
-        for _ in 1...3 where [429, 503].contains(response?.status) {
-            try? await Task.sleep(for: .seconds(1))
-            response = await get("cluster/\(path)")
-        }
-        guard let response else { throw Unavailable(path: path, status: nil) }
+        let response = try await pacedResponse(path)
         now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
         if [401, 403, 404, 405].contains(response.status) { return nil }
         if response.status < 400 {
@@ -135,6 +132,24 @@ struct QuietWait {
         }
         warnOnce(unreadable: path)
         return nil
+    }
+
+    /// Repeats a refused request. If only the whole reading were repeated, a rate limit would always refuse a part.
+    private mutating func pacedResponse(_ path: String) async throws(Unavailable) -> RawResponse {
+        // The run's own pace would end the run after a few seconds of 503s, or stay slow afterwards.
+        var pace = Pace(rate: nil, maximumWait: options.maximumWait)
+        while !Task.isCancelled, let response = await get("cluster/\(path)") {
+            guard [429, 503].contains(response.status) else { return response }
+            let retryAfter = RetryAfter.delay(in: response.header, now: recorder.wall())
+            switch pace.step(after: .rateLimit(status: response.status), retryAfter: retryAfter, isRead: true, at: .now)
+            {
+            case .again(let pause): try? await Task.sleep(for: pause)
+            case .stop(let reason) where retryAfter != nil:
+                throw Unavailable(path: path, status: response.status, reasonToStop: reason)
+            case .stop, .take, .rest: return response
+            }
+        }
+        throw Unavailable(path: path, status: nil)
     }
 
     private mutating func get(_ path: String) async -> RawResponse? {
