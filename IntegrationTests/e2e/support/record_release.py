@@ -15,6 +15,7 @@ import requests
 
 from scheduler0_mock import Server
 from support.checkout import ROOT
+from support.combined_prompts import combined_prompts, schedules, table_text
 from support.login import LOGIN
 from support.public_names import LISTERS, output
 from support.record_runs import record_runs
@@ -127,6 +128,7 @@ def main(name, checkout):
     (target / "seed.json").write_bytes((checkout / "Fixtures/seeds/quickstart.json").read_bytes())
     record_runs(checkout, target)
     record_configured(program, target)
+    (target / "prompts.tsv").write_text(table_text(schedules(program, combined_prompts())))
     for kind, lister in LISTERS.items():
         listed = {line for file in RELEASES.glob(f"*/{kind}.txt") for line in file.read_text().splitlines()}
         with (target / f"{kind}.txt").open("a") as file:

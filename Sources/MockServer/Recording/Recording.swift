@@ -38,7 +38,7 @@ package struct Recording: Sendable {
     }
 
     /// Counts the releases that write recordings, from 0. Raise it once after each release.
-    package static let revision = 9
+    package static let revision = 10
 
     /// The revision of the program that made the recording.
     package internal(set) var revision = Recording.revision
