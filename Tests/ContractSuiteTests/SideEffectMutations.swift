@@ -10,7 +10,7 @@ enum SideEffectMutations {
     private static let kinds = ["Project", "Executor", "Credential", "Job"]
 
     /// Changes the responses to GETs once a request with this method has had this status.
-    private static func after(
+    static func after(
         _ method: String, _ status: Int, _ change: @escaping @Sendable (inout JSON, _ times: Int64) -> Void
     ) -> Mutation.Kind {
         // The key is the server's address, because both profiles use this row.

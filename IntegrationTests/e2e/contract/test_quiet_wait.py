@@ -157,7 +157,7 @@ def test_a_dump_that_never_responds_ends_the_run():
     assert (result.returncode, writes) == (2, []) and "stopped responding" in result.stderr
 
 
-@pytest.mark.parametrize("dump", [envelope(404, "not found"), envelope(200, [7])], ids=["missing", "unreadable"])
+@pytest.mark.parametrize("dump", [*(envelope(status, "no") for status in (400, 404, 501)), envelope(200, [7])])
 def test_a_dump_that_cannot_be_read_stops_nothing(dump):
     result, _ = against(lambda _: dump, *CONTRACT)
     assert result.returncode == 0 and "could not be read" in result.stdout and "waiting" not in result.stderr

@@ -14,6 +14,8 @@ package enum Symptom: Sendable, Hashable {
     case row(Int64)
     /// The named value is wrong and equals `found`. Nil matches any wrong value.
     case value(String, found: String? = nil)
+    /// The named value is absent, null or an empty string.
+    case unset(String)
     /// The response body is not JSON.
     case malformedBody
 
@@ -29,6 +31,8 @@ package enum Symptom: Sendable, Hashable {
         case .row(let id): return subject == .requestedRow(found: id)
         case .value(let name, let found):
             return subject == .value(name) && (found == nil || found == finding.expectation?.found)
+        case .unset(let name):
+            return subject == .value(name) && ["none", "null", "", "\"\""].contains(finding.expectation?.found)
         case .malformedBody:
             return violation?.location == .responseBody && violation?.keyword == "content"
                 && finding.exchange?.responseBody.bytes.isEmpty == false

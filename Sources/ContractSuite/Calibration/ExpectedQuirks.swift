@@ -9,7 +9,7 @@ struct ExpectedQuirks {
     private var calibration = Calibration()
 
     init(_ options: SuiteOptions) {
-        expected = Probe.all.filter { options.quirks[$0.quirk] ?? (options.profile == .server) }
+        expected = Probe.all.filter { options.expects(quirk: $0.quirk) }
     }
 
     var deviations: [KnownDeviation] {

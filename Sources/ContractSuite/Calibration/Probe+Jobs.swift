@@ -78,8 +78,8 @@ extension Probe {
                 try response.required(202)
                 let task = try await server.read("/async-tasks/\(response.taskID ?? "")")
                 _ = try await server.createdJob(response)
-                if task.field("dateCreated").isYearOne, task["output"]?.stringValue?.isEmpty != false {
-                    return Result(.present, "the first read of a task has no output and dateCreated in year 1")
+                if task.field("dateCreated").isUnsetDate, task["output"]?.stringValue?.isEmpty != false {
+                    return Result(.present, "the first read of a task has no output and no real dateCreated")
                 }
             }
             return Result(.inconclusive, "not seen in three tasks, but it depends on timing")

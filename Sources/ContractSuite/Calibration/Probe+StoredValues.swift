@@ -26,15 +26,15 @@ extension Probe {
             let project = try await server.read("/projects/\(server.project())")
             let author = project.field("createdBy")
             return Result(
-                present: author.isNull && project["id"] != nil, absent: author == server.author,
-                "a project is read back \(author.isNull ? "without" : "with") createdBy")
+                present: author.isUnset && project["id"] != nil, absent: author == server.author,
+                "a project is read back \(author.isUnset ? "without" : "with") createdBy")
         }
         .explains(
             row: 109, "a project stores no authors and no dateModified",
             [
-                .init("projects: a project keeps its createdBy", .value("createdBy", found: "none")),
-                .init("projects: an update records who made it and when", .value("modifiedBy", found: "none")),
-                .init("projects: updateProject stores modifiedBy", .value("modifiedBy", found: "null")),
+                .init("projects: a project keeps its createdBy", .unset("createdBy")),
+                .init("projects: an update records who made it and when", .unset("modifiedBy")),
+                .init("projects: updateProject stores modifiedBy", .unset("modifiedBy")),
             ]),
         Probe("update-skips-zero-values") { server in
             let job = try await server.job(["retryMax": 2])

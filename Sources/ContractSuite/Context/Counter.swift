@@ -7,14 +7,20 @@ struct Counter: Sendable {
 
     private let test: TestContext
     private let read: @Sendable () async throws -> Int64
-    private let hasSettled: Bool
     let before: Int64
 
-    /// - Parameter settles: False if the counter is known to have settled.
-    init(_ test: TestContext, settles: Bool = true, _ read: @escaping @Sendable () async throws -> Int64) async throws {
-        (self.test, self.read, hasSettled) = (test, read, test.hasLaggingCounter)
-        if settles { try await test.letCountersSettle(reading: read) }
+    /// - Parameter settles: Whether to wait first, because the counter may lack an earlier write. A server whose
+    ///   counters have lagged gets that wait by default.
+    init(_ test: TestContext, settles: Bool? = nil, _ read: @escaping @Sendable () async throws -> Int64) async throws {
+        (self.test, self.read) = (test, read)
+        if settles ?? test.hasLaggingCounter { try await Counter.settle(reading: read) }
         before = try await read()
+    }
+
+    /// Whether a new measurement must wait. It need not if this counter already shows what has been added to it.
+    func mayLag(behind amounts: [Int64]) async -> Bool {
+        guard !test.hasLaggingCounter, let value = try? await read() else { return test.hasLaggingCounter }
+        return !amounts.contains(value &- before) && !test.isCached
     }
 
     /// Waits until a counter shows all earlier writes. It reads first, since a cache may refresh only when it is read.
@@ -28,29 +34,17 @@ struct Counter: Sendable {
         try await test.poll(deadline: test.shortDeadline, { try await read() &- before }, until: isComplete)
     }
 
-    /// Returns what a request that has just been sent has added.
-    ///
-    /// - Parameters:
-    ///   - expected: The results that need no second look.
-    ///   - send: Repeats the request, in case the first reading lacked an earlier write.
-    func change(expecting expected: [Int64], repeating send: () async throws -> Void) async throws -> Int64 {
-        if hasSettled { try await test.letCountersSettle(reading: read) }
+    /// Returns what a request that has just been sent has added. Only a part of the amount can be a sign of lag.
+    func change(expecting amount: Int64, deadline: ContinuousClock.Instant = .now + lag) async throws -> Int64 {
+        func isFinal(_ change: Int64) -> Bool { !(0..<amount).contains(change) }
+        try await test.letCountersSettle(reading: read)
         let first = try await read() &- before
-        if expected.contains(first) || test.isCached { return first }
-        if try await change(until: { $0 != 0 }) == 0 { return 0 }
-        try await Task.sleep(for: Counter.lag)
-        let settled = try await read() &- before
-        if settled != first { test.noteLaggingCounter() }
-        if expected.contains(settled) || hasSettled || settled == first && !expected.contains(0) { return settled }
-        try await send()
+        if isFinal(first) || test.isCached { return first }
+        let late = try await test.poll(deadline: deadline, { try await read() &- before }, until: isFinal)
+        if late != first { test.noteLaggingCounter() }
+        guard late == amount else { return late }
         try await Counter.settle(reading: read)
-        return try await read() &- before &- settled
-    }
-
-    /// Sends a request, and returns what it has added.
-    func change(expecting expected: Int64..., by send: () async throws -> Void) async throws -> Int64 {
-        try await send()
-        return try await change(expecting: expected, repeating: send)
+        return try await read() &- before
     }
 }
 
@@ -58,6 +52,12 @@ extension TestContext {
     var hasLaggingCounter: Bool { recorder.state.withLock { $0.hasLaggingCounter } }
 
     fileprivate func noteLaggingCounter() { recorder.state.withLock { $0.hasLaggingCounter = true } }
+
+    /// Whether a counter may still lack a write of another scenario.
+    func mayLag(behind kind: CounterWrites.Kind) -> Bool {
+        let isRecent = recorder.state.withLock { $0.counterWrites.hasWrite(of: kind, within: Counter.lag) }
+        return hasLaggingCounter || isRecent && !permissions.isMock
+    }
 
     /// Waits only on a server whose counters have lagged.
     func letCountersSettle<Value>(reading read: () async throws -> Value) async throws {
@@ -73,7 +73,10 @@ extension TestContext {
         return last
     }
 
-    func expectCounter(_ expected: Int64, _ what: String, _ read: () async throws -> Int64) async throws {
-        try expectEqual(await counter(read) { $0 == expected }, expected, what)
+    /// - Parameter earlier: The values that the counter has had before, and may still show.
+    func expectCounter(_ expected: Int64, after earlier: [Int64], _ what: String, _ read: () async throws -> Int64)
+        async throws
+    {
+        try expectEqual(await counter(read) { !earlier.contains($0) }, expected, what)
     }
 }

@@ -22,6 +22,22 @@ extension TestContext {
         }
     }
 
+    /// Like `compare`, for two readings of the row at `path`.
+    func compare(
+        _ found: JSON, _ row: JSON, at path: String, _ expected: String, _ source: Recorder.Recorded?,
+        except ignored: [String] = []
+    ) async throws {
+        let comparison = Comparison(path, self)
+        func values(_ row: JSON) -> CustomValues {
+            comparison.customValues(
+                in: .object(JSONObject((row.objectValue ?? [:]).filter { !ignored.contains($0.key) })))
+        }
+        try await watchCustomValues(from: values(row), to: values(found)) {
+            values(try expect(await raw("GET", path), status: 200).data)
+        }
+        compare(found, row, by: comparison, expected, source, except: ignored)
+    }
+
     /// Expects two requests to return the same `data`, or the same value in one of its fields.
     func expectSame<Value: Equatable>(
         _ what: String, by comparison: Comparison, field: String? = nil, _ first: () async throws -> Value,
@@ -39,13 +55,17 @@ extension TestContext {
     )
         async throws
     {
-        func read() async throws -> JSON { try expect(await raw("GET", path, as: caller), status: 200).data }
+        func read() async throws -> JSON { try expect(await raw("GET", path, as: caller), status: 200).content }
         let (comparison, after) = (Comparison(path, self), try await read())
+        if after == before { return }
+        let values = comparison.customValues
+        try await watchCustomValues(from: values(before), to: values(after), mayLag: true) { values(try await read()) }
         let changed = comparison.changes(from: before, to: after)
         if changed.isEmpty { return }
         // A date may have whole seconds.
         try await Task.sleep(for: .seconds(1))
-        let isLeak = try await !Set(changed).isSubset(of: comparison.changes(from: after, to: read()))
+        let later = comparison.isCustom ? [] : try await comparison.changes(from: after, to: read())
+        let isLeak = !Set(changed).isSubset(of: later)
         throw Mismatch(
             expected: isLeak ? expected : "no change between two reads",
             found: "that \(changed.joined(separator: ", ")) changed", about: isLeak ? .ownRows : .otherRule,

@@ -22,6 +22,9 @@ struct RawResponse: Sendable {
 
     var data: JSON { json?["data"] ?? .null }
 
+    /// Like `data`, but the whole body if there is no envelope, as a custom operation may have none.
+    var content: JSON { json?["data"] ?? json ?? .string(text) }
+
     func header(_ name: String) -> String? { headers[name] }
 }
 

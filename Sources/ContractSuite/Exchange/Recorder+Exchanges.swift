@@ -158,6 +158,7 @@ extension Recorder {
         return state.withLock { state in
             // After giving up, the clean-up tries each request once.
             guard state.end == nil else { return .take }
+            state.counterWrites.note(exchange)
             if fault == nil, state.availability.takesNoWrites(exchange) { state.end = Availability.noWrites }
             let step = state.pace.step(
                 after: fault, retryAfter: retryAfter, isRead: ["GET", "HEAD"].contains(exchange.method), at: .now)

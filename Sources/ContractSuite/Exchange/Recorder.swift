@@ -56,6 +56,9 @@ final class Recorder: Transport {
         var hasStalledLog = false
         /// Whether a counter has shown a write late, after which the suite lets counters settle.
         var hasLaggingCounter = false
+        var counterWrites = CounterWrites()
+        /// The result for each custom value that has been watched.
+        var changesByItself: [String: Bool] = [:]
         var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()

@@ -19,7 +19,7 @@ package struct Suite: Sendable {
 
     /// - Parameters:
     ///   - source: The document's JSON, for the coverage of response fields.
-    ///   - builtInDocument: Decides which fields are compared, if `document` may be the user's own.
+    ///   - builtInDocument: Tells which fields are custom ones, if `document` may be the user's own.
     ///   - wall: Returns the current wall-clock time.
     package init(
         target: SuiteTarget, options: SuiteOptions = .init(), document: OpenAPIDocument, source: JSON? = nil,

@@ -55,4 +55,6 @@ package struct SuiteOptions: Sendable {
     var isWhole: Bool { only.isEmpty && except.isEmpty }
 
     var taskTimeout: Duration { max(timeout, minimumTaskWait) }
+
+    func expects(quirk: String) -> Bool { quirks[quirk] ?? (profile == .server) }
 }

@@ -5,7 +5,7 @@ import Synchronization
 /// Counts the executions that the home account uses from now on.
 extension Counter {
     /// Skips the current check if others may use the quota too, or if several nodes each hold a share of it.
-    static func quota(_ test: TestContext, settles: Bool = true) async throws -> Counter {
+    static func quota(_ test: TestContext, settles: Bool?) async throws -> Counter {
         guard test.callers.ownsHome, let admin = test.callers.admin else {
             throw test.skipped(because: SkipReason.noOwnAccount)
         }

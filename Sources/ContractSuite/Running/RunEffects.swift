@@ -53,6 +53,9 @@ struct RunEffects {
             if test.recorder.last?.json?["data"]?["jobs"]?[0]?["lastExecutionDate"]?.isYearOne == true {
                 throw test.skipped(because: "the server returns year 1 as the lastExecutionDate")
             }
+            if test.options.expects(quirk: "last-execution-unset"), rows.allSatisfy({ $0.lastExecutionDate == nil }) {
+                throw test.skipped(because: "the server leaves the lastExecutionDate unset, as the real one does")
+            }
             for job in rows {
                 let earliest = repeated.contains(job.id) ? timeline.start + .milliseconds(500) : timeline.date(-1)
                 try test.expect(

@@ -126,8 +126,10 @@ struct QuietWait {
             readablePaths.insert(path)
             return response.json?["data"].flatMap { $0.isNull ? [] : $0.arrayValue }
         }
-        // A dump that has failed throughout is broken, unless its status says to try again.
-        guard isOverdue, !readablePaths.contains(path), ![429, 502, 503, 504].contains(response.status) else {
+        // A dump that has never worked is unsupported, or at the limit broken, unless its status says to try again.
+        let isRefusal = response.status == 501 || response.status < 500 && ![408, 425].contains(response.status)
+        guard isOverdue || isRefusal, !readablePaths.contains(path), ![429, 502, 503, 504].contains(response.status)
+        else {
             throw Unavailable(path: path, status: response.status)
         }
         warnOnce(unreadable: path)

@@ -74,7 +74,7 @@ enum AccountScenario {
                 try await admin.increaseExecutionCount(id, by: 500).newExecutionCount, before + 500, "newExecutionCount"
             )
             let read = try await test.counter({ try await admin.getExecutionCount(id) }) {
-                $0.executionCount == before + 500
+                $0.executionCount != before
             }
             try test.expectEqual(read.executionCount, before + 500, "the count that was written:")
             try test.expectEqual(read.accountID, id, "accountId")
@@ -95,10 +95,10 @@ enum AccountScenario {
             if isNew { try test.expectEqual(before, 0, "tokens") }
             try test.expectEqual(try await admin.addAccountTokens(id, amount: 7).newBalance, before + 7, "newBalance")
             try test.expectEqual(try await admin.addAccountTokens(id, amount: 5).newBalance, before + 12, "newBalance")
-            try await test.expectCounter(before + 12, "the tokens that were written:") {
+            try await test.expectCounter(before + 12, after: [before, before + 7], "the tokens that were written:") {
                 try await admin.getAccountTokens(id).tokens
             }
-            try await test.expectCounter(before + 12, "the tokens beside the count:") {
+            try await test.expectCounter(before + 12, after: [before, before + 7], "the tokens beside the count:") {
                 try await admin.getExecutionCount(id).tokens
             }
             return before + 12

@@ -35,8 +35,8 @@ struct Bystander: Sendable {
             let isList = operation.needsAccount && !operation.pathTemplate.contains("{")
             guard isList || operation.pathTemplate.hasPrefix("/accounts/{id}") else { continue }
             let path = operation.path(id: String(caller.account), around: now.rfc3339())
-            if Comparison(path, test).isDeclared, let response = await reader.get(path), response.status == 200 {
-                reads.append((operation, path, response.data))
+            if let response = await reader.get(path), response.status == 200 {
+                reads.append((operation, path, response.content))
             }
         }
         return reads

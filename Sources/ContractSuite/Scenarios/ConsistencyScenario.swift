@@ -84,29 +84,31 @@ enum ConsistencyScenario {
             try test.expect(try await test.raw("GET", "/\(kind.collection)/\(id)"), status: 200).data
         }
         let (operation, change) = ("update\(kind.name)", kind.update.members[0])
-        let comparison = Comparison("/\(kind.collection)/\(id)", test)
+        let path = "/\(kind.collection)/\(id)"
         func absent(from row: JSON, butIn other: JSON) -> [String] {
             (other.objectValue?.keys ?? []).filter { row[$0] == .none }
         }
         let result = try await test.check("\(operation) changes only the named row", operation) {
             let (before, otherBefore) = try await (read(id), read(other))
-            let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
+            let response = try await test.raw("PUT", path, .object(kind.update))
             try test.expect(response, status: 200)
             test.recorder.ignoreReturnedRow()
             let row = try await listed(id, kind, test)
             let list = test.recorder.last
             let after = try await read(id)
             try test.expectEqual(after[change.key]?.text, change.value.text, "the updated \(change.key)")
-            test.compare(
-                try await read(other), otherBefore, by: comparison, "another row to stay unchanged", response.source)
+            try await test.compare(
+                read(other), otherBefore, at: "/\(kind.collection)/\(other)", "another row to stay unchanged",
+                response.source)
             return (before: before, response: response, after: after, row: row, list: list)
         }
         guard let result else { return }
         try await test.check("\(operation) keeps the fields it does not name", operation) {
-            test.compare(
-                result.after, result.before, by: comparison, "a partial update to keep the other fields",
+            let computed = test.computedFields(at: path, from: result.before, to: result.after, mayBeDerived: false)
+            try await test.compare(
+                result.after, result.before, at: path, "a partial update to keep the other fields",
                 result.response.source,
-                except: [change.key, "modifiedBy", "dateModified"])
+                except: [change.key, "modifiedBy", "dateModified"] + computed)
         }
         try await test.check("updated \(kind.collection) are listed at once", "list\(kind.name)s") {
             let found = result.row?[change.key]?.text ?? "none"
@@ -122,19 +124,21 @@ enum ConsistencyScenario {
             let dates = (row.objectValue?.keys ?? []).filter {
                 test.areClose(row[$0]?.instant, result.after[$0]?.instant)
             }
-            test.compare(
-                result.after, row, by: comparison, "the same value in the list and the row", result.list,
+            try await test.compare(
+                result.after, row, at: path, "the same value in the list and the row", result.list,
                 except: dates + absent(from: row, butIn: result.after))
         }
         try await test.check("\(operation) returns the updated row", operation) {
-            let response = try await test.raw("PUT", "/\(kind.collection)/\(id)", .object(kind.update))
+            let response = try await test.raw("PUT", path, .object(kind.update))
             // ``Ownership`` reports a response with the wrong ID.
             guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
-            // Another check reports a field that was sent and not stored.
-            let lost = kind.update.keys.filter { result.after.field($0).isNull }
+            // The row's own scenario reports a field that was sent and not stored, unless a quirk excuses it there.
+            let isQuirk = kind.name == "Project" && test.options.expects(quirk: "projects-lose-authors")
+            let isReported = test.options.selects(kind.collection) && !isQuirk
+            let lost = kind.update.keys.filter { isReported && result.after.field($0).isNull }
             // The first update's response is compared, because it must not be the row as it was before.
-            test.compare(
-                result.response.data, result.after, by: comparison, "the response to be the updated row",
+            try await test.compare(
+                result.response.data, result.after, at: path, "the response to be the updated row",
                 result.response.source,
                 except: ["dateModified"] + lost + absent(from: result.after, butIn: result.response.data))
         }

@@ -20,8 +20,15 @@ enum DeterminismScenario {
                     let first = try await test.raw("GET", operation.path())
                     let second = try await test.raw("GET", operation.path())
                     try test.expectEqual(second.status, first.status, "status")
-                    let changed = comparison.changes(from: first.data, to: second.data)
-                    guard first.status == 200, comparison.isDeclared, !changed.isEmpty else { return }
+                    guard first.status == 200, first.body != second.body else { return }
+                    let values = comparison.customValues
+                    try await test.watchCustomValues(
+                        from: values(first.content), to: values(second.content), mayLag: true
+                    ) {
+                        values(try test.expect(await test.raw("GET", operation.path()), status: 200).content)
+                    }
+                    let changed = comparison.changes(from: first.content, to: second.content)
+                    if changed.isEmpty { return }
                     throw Mismatch(
                         expected: "the same data", found: "that \(changed.joined(separator: ", ")) changed",
                         formerExpected: first.text)

@@ -23,8 +23,11 @@ enum FeatureScenario {
             return id
         }
         guard let id = made else { return }
+        let executions = try? await Counter(test, settles: false) {
+            try await test.unrecorded.callers.admin?.getExecutionCount(id).executionCount ?? 0
+        }
         try await giveAndTake(id, admin, test)
-        try await effects(id, admin, test)
+        try await effects(id, admin, test, mayLag: executions?.mayLag(behind: [100_000]))
     }
 
     private static func held(_ id: Int64, _ admin: Scheduler0) async throws -> [Int64] {
@@ -70,35 +73,35 @@ enum FeatureScenario {
         }
     }
 
-    private static func effects(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
-        func expectExecutions(of add: () async throws -> Void) async throws {
-            let counter = try await Counter(test) { try await admin.getExecutionCount(id).executionCount }
-            try await add()
-            let added = try await counter.change(expecting: [100_000]) {
-                _ = try await admin.removeAllFeaturesFromAccount(id)
-                try await add()
+    private static func effects(_ id: Int64, _ admin: Scheduler0, _ test: TestContext, mayLag: Bool?) async throws(Stop)
+    {
+        func expectExecutions(settles: Bool? = nil, of add: () async throws -> Void) async throws {
+            let counter = try await Counter(test, settles: settles) {
+                try await admin.getExecutionCount(id).executionCount
             }
+            try await add()
+            let added = try await counter.change(expecting: 100_000)
             try test.expectEqual(counter.before &+ added, counter.before &+ 100_000, "executions")
         }
-        func expectLimits(_ limit: Int64) async throws {
+        func expectLimits(_ limit: Int64, after earlier: Int64) async throws {
             let usage = try await test.counter {
                 try await admin.getAIUsage(id)
             } until: {
-                $0.classify?.limit == limit && $0.prompt?.limit == limit
+                $0.classify?.limit != earlier && $0.prompt?.limit != earlier
             }
             test.expectField(usage.classify?.limit, limit, "the classify limit")
             test.expectField(usage.prompt?.limit, limit, "the prompt limit")
         }
         try await test.check("feature 3 brings 100000 executions", "addFeatureToAccount") {
-            try await expectExecutions { _ = try await admin.addFeatureToAccount(id, featureID: 3) }
+            try await expectExecutions(settles: mayLag) { _ = try await admin.addFeatureToAccount(id, featureID: 3) }
         }
         try await test.check("features 6 and 7 raise the AI limits", "getAIUsage") {
             for feature: Int64 in [6, 7] { _ = try await admin.addFeatureToAccount(id, featureID: feature) }
-            try await expectLimits(100_000)
+            try await expectLimits(100_000, after: 1_000)
         }
         try await test.check("removing features 6 and 7 lowers the AI limits again", "removeFeatureFromAccount") {
             for feature: Int64 in [6, 7] { try await admin.removeFeatureFromAccount(id, featureID: feature) }
-            try await expectLimits(1_000)
+            try await expectLimits(1_000, after: 100_000)
         }
         try await test.check("adding all features brings the executions of feature 3", "addAllFeaturesToAccount") {
             _ = try await admin.removeAllFeaturesFromAccount(id)

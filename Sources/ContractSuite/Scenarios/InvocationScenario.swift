@@ -49,11 +49,10 @@ enum InvocationScenario {
                 "a lastExecutionDate 90 minutes ago", found: last?.rfc3339() ?? "none")
         }
         try await test.check("a test invocation stores no job and uses no execution", "testInvokeExecutor") {
-            let (quota, jobs) = try await (Counter.quota(test), client.listJobs(.init(limit: 1)).total)
-            let spent = try await quota.change(expecting: 0) {
-                _ = try await client.testInvokeExecutor(made.id, TestInvocation(job: InvocationJob(spec: "@daily")))
-            }
-            test.expectField(spent, 0, "executions:")
+            let quota = try await Counter.quota(test, settles: test.mayLag(behind: .executions))
+            let jobs = try await client.listJobs(.init(limit: 1)).total
+            _ = try await client.testInvokeExecutor(made.id, TestInvocation(job: InvocationJob(spec: "@daily")))
+            test.expectField(try await quota.change(expecting: 0), 0, "executions:")
             test.expectField(try await client.listJobs(.init(limit: 1)).total, jobs, "as many jobs as before:")
         }
         for (age, word) in [("soon", "soon"), ("-1h", "positive")] {

@@ -122,17 +122,17 @@ enum IsolationScenario {
         }
         for (list, operation) in [("jobs", "listJobs"), ("executions", "listExecutions")] {
             try await test.check("the \(list) of another account's project are not listed or counted", operation) {
-                try await expectNoRows(in: list, "projectId", fixture.project, other, "another account's rows:", test)
+                let page = try await send("GET", "/\(list)?projectId=\(fixture.project)").data
+                try expectNoRows(in: page, of: list, "projectId", other, "another account's rows:", test)
             }
         }
     }
 
     /// A server that ignores the filter returns the caller's own rows, which is no leak.
     private static func expectNoRows(
-        in list: String, _ filter: String, _ id: Int64, _ other: Caller, _ what: String, _ test: TestContext
-    ) async throws {
-        let response = try await test.raw("GET", "/\(list)?\(filter)=\(id)", as: .client(other.client))
-        let (total, rows) = (response.data["total"] ?? 0, response.data[list]?.arrayValue ?? [])
+        in page: JSON, of list: String, _ filter: String, _ other: Caller, _ what: String, _ test: TestContext
+    ) throws {
+        let (total, rows) = (page["total"] ?? 0, page[list]?.arrayValue ?? [])
         guard !rows.isEmpty, rows.allSatisfy({ $0["accountId"] == .int(other.account) }) else {
             return try test.expectEqual(total, 0, what, about: .ownRows)
         }
@@ -205,7 +205,8 @@ enum IsolationScenario {
             try test.expect(
                 log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only",
                 about: .ownRows)
-            try await expectNoRows(in: "executions", "jobId", job, other, "rows of the other's job:", test)
+            _ = try await other.client.listExecutions(.init(limit: 1, jobID: job))
+            try expectNoRows(in: test.lastData, of: "executions", "jobId", other, "rows of the other's job:", test)
         }
         try await test.check("a key opens its own account only", "listProjects") {
             let foreign = test.client.authenticated(by: test.client.authentication, account: other.account)

@@ -124,7 +124,12 @@ enum LocalExecutorScenario {
             try await Set(client.pullLocalExecutorJobs(fixture.executor).filter { $0.status != .inactive }.map(\.id))
         }
         let pulledBefore = try? await activeJobs(test.unrecorded.client)
+        let earlierQuota = await Counter.quotaIfCountable(test)
         try await test.check("reported runs appear in the log and its totals", "reportLocalExecutions") {
+            // The totals must show the reports of earlier scenarios.
+            if test.callers.ownsHome, test.mayLag(behind: .executions) {
+                try await Counter.settle { try await client.getExecutionTotals() }
+            }
             let before = try await client.getExecutionTotals()
             let rows = [
                 row(job, "a", .scheduled, next: "2026-01-01T09:00:00Z"),
@@ -151,22 +156,14 @@ enum LocalExecutorScenario {
             }
             // The user's own jobs may have run meanwhile.
             if !test.callers.ownsHome, after.success > before.success, after.failed > before.failed { return }
-            if after.success == before.success + 1, after.failed == before.failed + 1 { return }
-            // The first reading may have lacked the reports of an earlier scenario.
-            let counts = try await [test.totalAndLog(of: .success), test.totalAndLog(of: .failed)]
-            if counts.allSatisfy({ $0.total == $0.logged }), after.success > before.success,
-                after.failed > before.failed
-            {
-                return
-            }
             try test.expectEqual(after.success, before.success + 1, "successes in total:")
             try test.expectEqual(after.failed, before.failed + 1, "failures in total:")
         }
         try await test.check("each reported run uses one execution", "reportLocalExecutions") {
             let rows = [row(job, "paid", .scheduled), row(job, "paid", .success), row(job, "paid-too", .failed)]
-            let spent = try await Counter.quota(test).change(expecting: 2) {
-                _ = try await client.reportLocalExecutions(fixture.executor, rows)
-            }
+            let quota = try await Counter.quota(test, settles: earlierQuota?.mayLag(behind: [2]))
+            _ = try await client.reportLocalExecutions(fixture.executor, rows)
+            let spent = try await quota.change(expecting: 2, deadline: test.shortDeadline)
             try test.expectEqual(spent, 2, "executions for a plan, a success and a failure:")
         }
         try await test.check(

@@ -168,9 +168,11 @@ enum PagingScenario {
                         up.compactMap { $0["id"]?.intValue }.sorted(), down.compactMap { $0["id"]?.intValue }.sorted(),
                         "the same rows both ways:")
                 }
-                try test.expect(isAscending(up, column), "ascending \(column)", found: values(up, column))
+                let collations = Collation.allCases.filter { isAscending(up, column, by: $0) }
+                try test.expect(!collations.isEmpty, "ascending \(column)", found: values(up, column))
                 try test.expect(
-                    isAscending(down.reversed(), column), "descending \(column)", found: values(down, column))
+                    collations.contains { isAscending(down.reversed(), column, by: $0) }, "descending \(column)",
+                    found: values(down, column))
                 let page = try await rows(list, "limit=5&offset=2&orderBy=\(column)&orderByDirection=DESC", test)
                 // The user's own jobs may change their rows meanwhile.
                 if !test.callers.ownsHome, column.contains("modified") { return }
@@ -242,9 +244,11 @@ enum PagingScenario {
         rows.map { Comparison().meaning(of: $0[camelCase(column)]) }
     }
 
-    /// Rows in which the column is missing or null are ignored.
-    private static func isAscending(_ rows: some Sequence<JSON>, _ column: String) -> Bool {
-        let values = rows.compactMap { $0[camelCase(column)] }.filter { !$0.isNull }
+    /// Rows in which the column is missing, null or empty are ignored.
+    private static func isAscending(_ rows: some Sequence<JSON>, _ column: String, by collation: Collation = .bytes)
+        -> Bool
+    {
+        let values = rows.compactMap { $0[camelCase(column)] }.filter { !$0.isNull && $0 != "" }
         let isDate = column.hasPrefix("date_") || column.hasSuffix("_date") || column.hasSuffix("_at")
         if isDate {
             // Dates cannot be compared as strings, because fractional seconds are written without trailing zeros.
@@ -256,8 +260,7 @@ enum PagingScenario {
         return zip(values, values.dropFirst()).allSatisfy { left, right in
             switch (left, right) {
             case (.int(let left), .int(let right)): left <= right
-            case (.string(let left), .string(let right)):
-                Array(left.utf8).lexicographicallyPrecedes(Array(right.utf8)) || left == right
+            case (.string(let left), .string(let right)): collation.allows(left, before: right)
             default: true
             }
         }

@@ -1,3 +1,4 @@
+import CivilTime
 import ContractReport
 import Scheduler0API
 import Scheduler0Client
@@ -16,9 +17,12 @@ enum ProjectScenario {
             test.expectField(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
             test.expectField(made.accountID, test.home.account, "the account")
             test.expectField(made.createdBy, test.author, "createdBy")
-            try test.expect(
-                made.dateModified == nil, "no dateModified of a new row", found: made.dateModified,
-                about: .value("dateModified"))
+            if let modified = made.dateModified, !test.areClose(modified.instant, made.dateCreated?.instant) {
+                test.note(
+                    Mismatch(
+                        expected: "no dateModified of a new row, or its dateCreated", found: modified.text,
+                        about: .value("dateModified"), formerExpected: "no dateModified of a new row"))
+            }
             try test.expectEqual(try await client.listProjects(.init(limit: 1)).total, before + 1, "a total of")
             return made
         }
@@ -54,12 +58,27 @@ enum ProjectScenario {
             guard isUpdated else { throw test.skipped(because: "the update failed") }
             let read = try await client.getProject(made.id)
             try test.expectEqual(read.modifiedBy, "changer", "modifiedBy")
-            _ = try test.require(read.dateModified, "dateModified")
+            let modified = try test.require(read.dateModified, "dateModified")
+            if modified.instant == made.dateModified?.instant { try await expectLaterDateModified(than: made, test) }
         }
         try await rules(made, name, isUpdated: isUpdated, test)
         try await UpdatedFields.projects(test).check()
         try await deletion(made, name, test)
         try await StoredValues.project(test).check()
+    }
+
+    /// An update may have come in the second of the row's creation, so this sends a later one.
+    private static func expectLaterDateModified(than made: Project, _ test: TestContext) async throws {
+        try await Task.sleep(for: .seconds(1))
+        let later = try await test.client.createProject(
+            ProjectCreate(name: test.unique(), description: "shows the server's time", createdBy: test.author))
+        let hasTimePassed = later.dateModified?.instant != made.dateModified?.instant
+        // An ORM writes nothing unless a value changes.
+        let update: JSON = ["description": "second", "modifiedBy": "later changer"]
+        try test.expect(await test.raw("PUT", "/projects/\(made.id)", update), status: 200)
+        let modified = try await test.client.getProject(made.id).dateModified
+        try test.expect(
+            !hasTimePassed || modified?.instant != made.dateModified?.instant, "a new dateModified", found: modified)
     }
 
     private static func rules(_ made: Project, _ name: String, isUpdated: Bool, _ test: TestContext) async throws(Stop)

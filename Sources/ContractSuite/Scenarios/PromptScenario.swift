@@ -25,7 +25,9 @@ enum PromptScenario {
         let request = PromptRequest(
             prompt: sentence, purposes: ["reports"], recipients: ["me@example.com"], channels: ["email"],
             timezone: "Europe/Berlin")
-        let usage = try? await Counter(test) { try await promptsUsed(test.unrecorded) }
+        let usage = try? await Counter(test, settles: test.mayLag(behind: .prompts)) {
+            try await promptsUsed(test.unrecorded)
+        }
         let jobsBefore = try? await jobCount(test.unrecorded)
         let answered: Void? = try await test.check("a sentence becomes a job configuration", "createJobsFromPrompt") {
             let result = try await client.createJobsFromPrompt(request)
@@ -35,7 +37,7 @@ enum PromptScenario {
         }
         try await test.check("an answered prompt counts once in the AI usage", "getAIUsage") {
             guard answered != nil, let usage else { throw test.skipped(because: "needs an answered prompt") }
-            let used = try await usage.change(expecting: [1]) { _ = try await client.createJobsFromPrompt(request) }
+            let used = try await usage.change(expecting: 1, deadline: test.shortDeadline)
             // The report needs a response to show.
             _ = try await promptsUsed(test)
             try test.expectEqual(used, 1, "more prompts used:")
@@ -54,6 +56,7 @@ enum PromptScenario {
                     "each element also a result of its own")
             }
         }
+        let earlier = try? await tokensSpent(test.unrecorded, settles: false)
         try await test.check("a prompt's cronExpression is a valid spec", "createJobs") {
             let job = try test.require(
                 try await client.createJobsFromPrompt(request).providers.first?.jobs.first, "a job configuration")
@@ -63,7 +66,7 @@ enum PromptScenario {
             let made = try await test.made(by: client, [create])
             try test.expectEqual(made.first?.spec, job.cronExpression, "spec")
         }
-        try await cost(1, "an answered prompt costs one token", test) {
+        try await cost(1, "an answered prompt costs one token", test, afterOnePromptSince: earlier) {
             _ = try await client.createJobsFromPrompt(request)
         }
         try await cost(0, "a prompt that is a question costs no token", test) {
@@ -85,25 +88,36 @@ enum PromptScenario {
         try await test.client.listJobs(.init(limit: 1)).total
     }
 
-    private static func cost(_ tokens: Int64, _ title: String, _ test: TestContext, _ send: () async throws -> Void)
-        async throws(Stop)
-    {
+    private static func tokensSpent(_ test: TestContext, settles: Bool?) async throws -> Counter {
+        try await Counter(test, settles: settles) {
+            try await 0 &- (test.callers.admin?.getAccountTokens(test.home.account).tokens ?? 0)
+        }
+    }
+
+    private static func cost(
+        _ tokens: Int64, _ title: String, _ test: TestContext, afterOnePromptSince earlier: Counter? = nil,
+        _ send: () async throws -> Void
+    ) async throws(Stop) {
+        func mismatch(_ spent: Int64, of balance: Int64) -> Mismatch {
+            Mismatch(
+                expected: "a cost of \(tokens)", found: "\(spent)", about: .value("tokens"),
+                formerExpected: "tokens \(balance)")
+        }
         try await test.check(title, "getAccountTokens") {
-            guard let admin = test.callers.admin else { throw test.skipped(because: SkipReason.noAdmin) }
-            let counter = try await Counter(test) { try await 0 &- admin.getAccountTokens(test.home.account).tokens }
-            func mismatch(_ spent: Int64) -> Mismatch {
-                Mismatch(
-                    expected: "a cost of \(tokens)", found: "\(spent)", about: .value("tokens"),
-                    formerExpected: "tokens \(0 &- counter.before)")
-            }
+            guard test.callers.admin != nil else { throw test.skipped(because: SkipReason.noAdmin) }
+            var counter = try await tokensSpent(test, settles: false)
             // The real server charges nothing, and no wait would change that.
             let mayBeFree = test.recorder.isExcused(
                 Finding(
                     operationID: "getAccountTokens", exchange: test.recorder.last?.exchange,
-                    expectation: mismatch(0).expectation),
+                    expectation: mismatch(0, of: 0 &- counter.before).expectation),
                 in: Check(name: title, scenario: test.scenario, outcome: .failed))
-            let spent = try await counter.change(expecting: tokens, mayBeFree ? 0 : tokens, by: send)
-            if spent != tokens { throw mismatch(spent) }
+            if await earlier?.mayLag(behind: mayBeFree ? [0, 1] : [1]) ?? test.hasLaggingCounter {
+                counter = try await tokensSpent(test, settles: true)
+            }
+            try await send()
+            let spent = try await counter.change(expecting: mayBeFree ? 0 : tokens)
+            if spent != tokens { throw mismatch(spent, of: 0 &- counter.before) }
         }
     }
 

@@ -66,7 +66,7 @@ enum QuotaScenario {
             let usage = try await test.counter {
                 try await admin.getAIUsage(party.account)
             } until: {
-                $0.prompt?.used == 1000 && $0.classify?.used == 1000
+                $0.prompt?.used ?? 0 >= 1000 && $0.classify?.used ?? 0 >= 1000
             }
             for (name, use) in [("prompts", usage.prompt), ("classifications", usage.classify)] {
                 try test.expectEqual(use?.used, 1000, "\(name) used:")

@@ -10,6 +10,14 @@ struct AccountView: Sendable {
         /// The numbers in a response. Its dates can follow the clock.
         case counters(String)
         case whole(String)
+
+        fileprivate func comparison(_ test: TestContext) -> Comparison {
+            switch self {
+            case .list(let collection): Comparison("/\(collection)", test)[collection].element
+            case .log: Comparison("/executions", test)["executions"].element
+            case .counters(let path), .whole(let path): Comparison(path, test)
+            }
+        }
     }
 
     struct Change: Sendable {
@@ -18,10 +26,14 @@ struct AccountView: Sendable {
         /// A field's name, `new` or `gone`.
         let aspect: String
         let description: String
+        /// For a custom number, its name and by how much it has fallen.
+        var customDecrease: (name: String, amount: Double)?
     }
 
-    /// For each part that could be read, its items by name, such as `job 7`. Each is its ``Comparison/meaning(of:)``.
+    /// For each part that could be read, its items by name, such as `job 7`.
     private var items: [Part: [String: JSON]] = [:]
+    private let account: Int64
+    private let test: TestContext
 
     static func aiCounters(of account: Int64) -> [Part] {
         [.counters("/accounts/\(account)/ai/usage"), .counters("/accounts/\(account)/tokens")]
@@ -29,22 +41,21 @@ struct AccountView: Sendable {
 
     init(_ parts: [Part], of account: Int64, _ test: TestContext) async {
         let reader = RowReader(recorder: test.recorder, account: String(account), timeout: test.options.timeout)
-        for part in parts { items[part] = await Self.read(part, reader, test) }
+        self.account = account
+        self.test = test
+        for part in parts { items[part] = await Self.read(part, reader) }
     }
 
     var isEmpty: Bool { items.isEmpty }
 
-    private static func read(_ part: Part, _ reader: RowReader, _ test: TestContext) async -> [String: JSON]? {
-        func named(_ rows: [JSON], of collection: String, _ name: (Int64) -> String) -> [String: JSON] {
-            let comparison = Comparison("/\(collection)", test)[collection].element
-            return Dictionary(rows.map { (name(CreatedRows.id(of: $0) ?? 0), comparison.meaning(of: $0)) }) {
-                first, _ in first
-            }
+    private static func read(_ part: Part, _ reader: RowReader) async -> [String: JSON]? {
+        func named(_ rows: [JSON], _ name: (Int64) -> String) -> [String: JSON] {
+            Dictionary(rows.map { (name(CreatedRows.id(of: $0) ?? 0), $0) }) { first, _ in first }
         }
         switch part {
         case .list(let collection):
             guard let rows = await reader.list(collection) else { return nil }
-            return named(rows, of: collection) { RowID(collection: collection, id: $0).description }
+            return named(rows) { RowID(collection: collection, id: $0).description }
         case .log(let jobs):
             guard let response = await reader.get("/executions?limit=30&offset=0"), response.status == 200 else {
                 return nil
@@ -52,13 +63,13 @@ struct AccountView: Sendable {
             let rows = (response.data["executions"]?.arrayValue ?? []).filter {
                 jobs.contains($0["jobId"]?.intValue ?? 0)
             }
-            return named(rows, of: "executions") { "log row \($0)" }
+            return named(rows) { "log row \($0)" }
         case .counters(let path):
             guard let response = await reader.get(path), response.status == 200 else { return nil }
-            return [name(of: path): numbers(in: Comparison(path, test).meaning(of: response.data))]
+            return [name(of: path): numbers(in: response.data)]
         case .whole(let path):
             guard let response = await reader.get(path), [200, 404].contains(response.status) else { return nil }
-            return response.status == 200 ? [name(of: path): Comparison(path, test).meaning(of: response.data)] : [:]
+            return response.status == 200 ? [name(of: path): response.data] : [:]
         }
     }
 
@@ -70,22 +81,50 @@ struct AccountView: Sendable {
 
     /// `scheduled` counts the planned runs, which a cluster can log minutes late.
     private static func numbers(in value: JSON) -> JSON {
-        let fields = (value.objectValue ?? [:]).flatMap { name, field in
-            field.objectValue?.map { ("\(name).\($0.key)", $0.value) } ?? [(name, field)]
+        func numbers(_ object: JSONObject) -> JSON {
+            .object(JSONObject(object.filter { $0.value.doubleValue != nil }))
         }
-        return .object(JSONObject(fields.filter { $1.doubleValue != nil && $0 != "scheduled" }))
+        let fields = (value.objectValue ?? [:]).map { ($0.key, $0.value.objectValue.map(numbers) ?? $0.value) }
+        return .object(
+            JSONObject(fields.filter { ($1.doubleValue != nil || $1.objectValue != nil) && $0 != "scheduled" }))
     }
 
-    func changes(since earlier: AccountView) -> [Change] {
+    /// Returns the changes that are not allowed, without those of custom values that change by themselves.
+    ///
+    /// - Parameter read: Sends a read of the kind that may have left a trace, such as a key's last use.
+    func changes(
+        since earlier: AccountView, except isAllowed: (Change) -> Bool = { _ in false }, read: () async -> Void = {}
+    ) async throws -> [Change] {
+        let changed = differences(from: earlier).filter { !isAllowed($0) }
+        if changed.isEmpty { return [] }
+        try await test.watchCustomValues(from: earlier.customValues(changed), to: customValues(changed)) {
+            await read()
+            var view = await AccountView(Array(items.keys), of: account, test)
+            view.items.merge(items) { new, _ in new }
+            return view.customValues(changed)
+        }
+        return differences(from: earlier).filter { !isAllowed($0) }
+    }
+
+    private func customValues(_ changes: [Change]) -> CustomValues {
+        let names = Set(changes.filter { !["new", "gone"].contains($0.aspect) }.map(\.item))
+        return CustomValues(
+            items.flatMap { part, items in
+                items.filter { names.contains($0.key) }.values.map(part.comparison(test).customValues)
+            })
+    }
+
+    private func differences(from earlier: AccountView) -> [Change] {
         var changes: [Change] = []
         for (part, after) in items {
-            guard let before = earlier.items[part] else { continue }
+            guard let before = earlier.items[part], before != after else { continue }
+            let comparison = part.comparison(test)
             for name in before.keys where after[name] == .none {
                 changes.append(Change(item: name, aspect: "gone", description: "\(name) is gone"))
             }
             for (name, item) in after {
                 if let old = before[name] {
-                    changes += Self.changedFields(of: name, from: old, to: item)
+                    changes += Self.changedFields(of: name, in: part, from: old, to: item, by: comparison)
                 } else if !Self.isFirstPlan(item, among: before.values) {
                     changes.append(Change(item: name, aspect: "new", description: "\(name) is new"))
                 }
@@ -96,16 +135,36 @@ struct AccountView: Sendable {
 
     /// Such a row is a late effect of the job's creation.
     private static func isFirstPlan(_ row: JSON, among earlier: some Sequence<JSON>) -> Bool {
-        func isPlan(_ row: JSON) -> Bool { row["jobId"] != .none && row["state"] ?? 0 == 0 }
+        func isPlan(_ row: JSON) -> Bool { row["jobId"] != .none && row.field("state").isUnset }
         return isPlan(row) && !earlier.contains { isPlan($0) && $0["jobId"] == row["jobId"] }
     }
 
-    /// Only numbers are quoted, because a string may be a secret.
-    private static func changedFields(of item: String, from old: JSON, to new: JSON) -> [Change] {
-        Comparison().changedFields(from: old, to: new).map { name in
-            let numbers = [old[name] ?? 0, new[name] ?? 0].filter { $0.doubleValue != nil }.map(\.text)
-            let change = numbers.count == 2 ? "went from \(numbers[0]) to \(numbers[1])" : "changed"
-            return Change(item: item, aspect: name, description: "\(name) of \(item) \(change)")
+    private static func changedFields(
+        of item: String, in part: Part, from old: JSON, to new: JSON, by comparison: Comparison
+    ) -> [Change] {
+        comparison.changedFields(from: old, to: new).flatMap { name in
+            let (before, after, field) = (old[name]?.objectValue, new[name]?.objectValue, comparison[name])
+            guard case .counters = part, before ?? after != nil else {
+                return [Change(item, name, from: old[name], to: new[name], by: field)]
+            }
+            return field.changedFields(from: .object(before ?? [:]), to: .object(after ?? [:])).map {
+                Change(item, "\(name).\($0)", from: before?[$0], to: after?[$0], by: field[$0])
+            }
         }
+    }
+}
+
+extension AccountView.Change {
+    /// Only numbers are quoted, because a string may be a secret.
+    fileprivate init(_ item: String, _ field: String, from old: JSON?, to new: JSON?, by comparison: Comparison) {
+        let values: [JSON] = [old, new].map { $0?.isUnset == false ? $0 ?? 0 : 0 }
+        guard let before = values[0].doubleValue, let after = values[1].doubleValue else {
+            self.init(item: item, aspect: field, description: "\(field) of \(item) changed")
+            return
+        }
+        self.init(
+            item: item, aspect: field,
+            description: "\(field) of \(item) went from \(values[0].text) to \(values[1].text)",
+            customDecrease: comparison.isCustom && after < before ? (comparison.name, before - after) : nil)
     }
 }

@@ -146,7 +146,14 @@ struct SideEffectScenario: Sendable {
             }
             if before.isEmpty || view.isEmpty { throw test.skipped(because: SkipReason.unreadableAccount) }
             let excused = named.map(\.description) + unsteady
-            changes = view.changes(since: before).filter { !excused.contains($0.item) }
+            let removedRows = request.method == "PUT" ? 0 : named.count
+            changes = try await view.changes(since: before) {
+                excused.contains($0.item) || isCount($0, ofAtMost: removedRows)
+            } read: {
+                var read = request.method == "GET" ? request : Request("listJobs", "GET", "/jobs")
+                read.isOfReader = request.isOfReader
+                _ = try? await rows.send(read)
+            }
             // The narrower check of a refused update or deletion reads only the row that it names.
             let isWider = isRefused && request.method != "POST" && Set(changes.map(\.item)).count > 1
             if !changes.isEmpty, !isWider, isAcceptedElsewhere(title) {
@@ -155,6 +162,13 @@ struct SideEffectScenario: Sendable {
             test.report(changes, by: response.source)
         }
         return changes.map(\.item)
+    }
+
+    /// Whether a custom number, such as a project's count of jobs, has only lost the rows that a request has removed.
+    private func isCount(_ change: AccountView.Change, ofAtMost removedRows: Int) -> Bool {
+        guard let (name, amount) = change.customDecrease, amount <= Double(removedRows) else { return false }
+        test.noteUnchecked(name, which: "falls with each deleted row")
+        return true
     }
 
     /// A baseline from before this scenario lists such a fault under the narrower check that found it then.

@@ -29,7 +29,7 @@ extension TestContext {
                 guard request?.exchange.status ?? 0 >= 400 else { throw skipped(because: SkipReason.notRefused) }
                 let after = await AccountView(parts, of: account, self)
                 if before.isEmpty || after.isEmpty { throw skipped(because: SkipReason.unreadableAccount) }
-                let changes = after.changes(since: before)
+                let changes = try await after.changes(since: before)
                 if changes.isEmpty || changes.contains(where: { $0.aspect == "new" }) || repeats == 2 {
                     return report(changes, by: request)
                 }

@@ -1,3 +1,4 @@
+import OpenAPIContract
 import WireJSON
 
 extension TestContext {
@@ -8,10 +9,44 @@ extension TestContext {
         let after = try expect(await raw("GET", path), status: 200).data
         // Baselines know these two fields of a job by their own words.
         let named = ["data", "spec"]
-        let comparison = Comparison(path, self)
-        for field in comparison.changedFields(from: before, to: after) where named.contains(field) {
+        for field in Comparison(path, self).changedFields(from: before, to: after) where named.contains(field) {
             expectField(after[field]?.stringValue, before[field]?.stringValue, "the \(field) as it was:")
         }
-        compare(after, before, by: comparison, "a refused update to change nothing", response.source, except: named)
+        try await compare(after, before, at: path, "a refused update to change nothing", response.source, except: named)
+    }
+
+    /// The custom fields that an update of their row has changed, and may change because no request can set them.
+    ///
+    /// - Parameter mayBeDerived: Whether they could follow from the updated field, as a next run does from a spec.
+    ///   Otherwise they may only record the update.
+    func computedFields(at path: String, from old: JSON, to new: JSON, mayBeDerived: Bool) -> [String] {
+        let comparison = Comparison(path, self)
+        let computed = comparison.changedFields(from: old, to: new).filter { field in
+            comparison[field].isCustom && !isWritable(field, at: path)
+                && (mayBeDerived || new.field(field).isLaterVersion(than: old.field(field)))
+        }
+        for field in computed { noteUnchecked(comparison[field].name, which: "the server sets at an update") }
+        return computed
+    }
+
+    private func isWritable(_ field: String, at path: String) -> Bool {
+        let collection = "/" + path.dropFirst().prefix { $0 != "/" }
+        return [document.operation("PUT", path), document.operation("POST", collection)].contains { operation in
+            guard let schema = operation?.requestBody?.content.first?.schema else { return false }
+            let outline = SchemaOutline(schema, depth: 2)
+            return (outline.element ?? outline).fields[field] != nil
+        }
+    }
+}
+
+extension JSON {
+    /// Whether this is the next revision number, a later date, or another hash of the same form.
+    fileprivate func isLaterVersion(than old: JSON) -> Bool {
+        if let number = doubleValue { return number > old.doubleValue ?? 0 }
+        if let instant { return old.instant.map { instant > $0 } ?? true }
+        guard let text = stringValue, let former = old.stringValue, text.contains(where: \.isHexDigit) else {
+            return false
+        }
+        return text.filter { !$0.isHexDigit } == former.filter { !$0.isHexDigit }
     }
 }

@@ -39,10 +39,11 @@ struct UpdatedFields {
             }
             guard let result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
-                test.compare(
-                    result.after, result.before, by: Comparison(result.path, test), "the other fields to stay",
-                    result.source,
-                    except: result.changed + Self.traces)
+                let computed = test.computedFields(
+                    at: result.path, from: result.before, to: result.after, mayBeDerived: field != "modifiedBy")
+                try await test.compare(
+                    result.after, result.before, at: result.path, "the other fields to stay", result.source,
+                    except: result.changed + Self.traces + computed)
             }
         }
     }
