@@ -40,6 +40,7 @@ import Testing
         let day = pick("", "today", "tomorrow", "every day", "on Fridays")
         let coming = hour(min(now + 1, 23)...23)
         let soon = "\((coming + 11) % 12 + 1)\(coming < 12 ? "am" : "pm")"
+        let (low, high) = (min(first, last), max(first, last))
         let faces = ["\(first)", "\(first):00", "\(first) o'clock"]
         let windows = [
             "from \(first) to \(last)", "from \(first):00 to \(last):00", "\(first):00-\(last):00",
@@ -49,7 +50,8 @@ import Testing
         return [
             faces.map { "\(day) at \($0)" },
             ["\(first):30", "\(first).30", "half past \(first)"].map { "\(day) at \($0)" },
-            ["\(first) and \(last)", "\(first):00 and \(last):00", "\(first) and \(last):00"].map {
+            // A list that goes backwards passes noon only without minutes: "9 and 7", but not "9:00 and 7:00".
+            ["\(low) and \(high)", "\(low):00 and \(high):00", "\(low) and \(high):00"].map {
                 "every day at \($0)"
             },
             windows.map { "\(step) \(day) \($0)\(half)" },

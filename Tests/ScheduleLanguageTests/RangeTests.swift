@@ -44,7 +44,7 @@ import Testing
         ("every hour on Fridays from 10pm to 2am", "ambiguous_end"),
         ("every hour between 10pm and 2am from January 5 to January 7", "2027-01-05T22:00 2027-01-08T02:00"),
         ("every day at 8pm before March, 100 times", "2026-12-31T20:00 2027-02-28T20:00"),
-        ("every day at 8pm before the fall, 100 times", "ambiguous_end"),
+        ("every day at 8pm before the fall, 100 times", "2026-12-31T20:00 2027-04-09T20:00"),
         ("every 3 hours on Friday nights from 8pm to 1am", "2027-01-01T20:00 never"),
         ("every year on March 15 at 9am, before April", "2027-03-15T09:00 never"),
         ("every day in March at 9am before April", "2027-03-01T09:00 never"),

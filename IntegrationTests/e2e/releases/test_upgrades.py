@@ -11,6 +11,7 @@ import subprocess
 
 import pytest
 import requests
+from support.combined_prompts import read_table, schedules, table_text
 from support.login import LOGIN
 from support.record_release import RELEASES, call, next_two_days
 
@@ -203,6 +204,21 @@ def test_a_released_recording_replays(cli, file):
 @each_file("recordings/*.json")
 def test_the_revision_of_recordings_was_raised_after_the_release(scheduler0_mock, file):
     assert json.loads(file.read_text()).get("revision", 0) < scheduler0_mock.call("GET", "recording")["revision"]
+
+
+@pytest.mark.parametrize("name, has_prompts", [("test_hours-1-2", True), ("test_manual_runs-server", False)])
+def test_replay_says_that_it_has_not_compared_older_prompts(cli, name, has_prompts):
+    (file,) = RELEASES.glob(f"46fdd14/recordings/{name}-*")
+    assert re.findall(r"Not compared: (\d+) prompts", cli("replay", file).stdout) == ["16"] * has_prompts
+
+
+@each_file("prompts.tsv")
+def test_a_prompt_keeps_its_released_schedule_unless_it_is_a_listed_correction(program, file):
+    released, corrections = read_table(file), read_table(RELEASES / "prompt-corrections.tsv")
+    assert "refused" not in corrections.values()
+    expected = released | corrections
+    changed = {case: result for case, result in schedules(program, expected).items() if result != expected[case]}
+    assert not changed, f"undo these, or list them in prompt-corrections.tsv:\n{table_text(changed)}"
 
 
 @each_file("seed.yaml")

@@ -34,6 +34,13 @@ package struct ReplayVerdict: Sendable {
     /// One line for each kind of intended change.
     package var notes: [String] { noted.map { $0.text + ($0.count > 1 ? " (and \($0.count - 1) more like it)" : "") } }
 
+    /// The number of prompts among the first `count` steps whose results were taken from an older recording.
+    package func uncomparedPrompts(inFirst count: Int) -> Int {
+        guard isOlder else { return 0 }
+        let prompt = /POST \/api\/v1\/(ai\/schedule|(ai\/)?prompt(\/classify)?)/
+        return steps.prefix(count).count { $0.action.title.wholeMatch(of: prompt) != nil }
+    }
+
     /// Describes the webhooks among the first `count` steps whose handler had not responded when the recording was made.
     package func unansweredWebhooks(inFirst count: Int) -> [String] {
         steps.indices.prefix(count).compactMap { index in

@@ -15,6 +15,9 @@ func schedule(_ request: ScheduleRequest, _ prompt: ReadPrompt) -> ScheduleAnswe
     do {
         return .jobs(try Generator(request: request, prompt: prompt).jobs())
     } catch {
+        for guess in SecondGuess.allCases where SecondGuess.canResolve(error) {
+            if let jobs = try? Generator(request: request, prompt: prompt, guess: guess).jobs() { return .jobs(jobs) }
+        }
         return .refused(error)
     }
 }
@@ -23,6 +26,7 @@ func schedule(_ request: ScheduleRequest, _ prompt: ReadPrompt) -> ScheduleAnswe
 struct Generator {
     let request: ScheduleRequest
     let prompt: ReadPrompt
+    var guess: SecondGuess?
 
     /// This is enough for two schedules whose dates have to be listed individually.
     static let maximumJobs = 100
@@ -78,7 +82,8 @@ struct Generator {
             guard let zone = frame.zone.map({ Zone(identifier: $0) }) ?? request.zone else { throw .unknownZone }
             let calendar = MomentCalendar(now: request.now, zone: zone)
             var interpreter = Interpreter(
-                frame: frame, utterance: utterance, calendar: calendar, asker: asker, deadline: prompt.deadline)
+                frame: frame, utterance: utterance, calendar: calendar, asker: asker, deadline: prompt.deadline,
+                guess: guess)
             schedules.append(try interpreter.schedule())
         }
         if schedules.contains(where: \.isDayAssumed),

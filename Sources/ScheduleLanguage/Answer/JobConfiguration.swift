@@ -38,8 +38,8 @@ public struct JobConfiguration: Hashable, Sendable {
     public var recurrence: Recurrence
     public var event: String?
     public var delivery: Delivery
-    /// A five-field cron expression, minute first, that can be used as a job's `spec`. It is nil for a single run that
-    /// is not on a whole minute, and `startDate` then gives the time.
+    /// A five-field cron expression, minute first. Put `0 ` before it to use it as a job's `spec`. It is nil for a
+    /// single run that is not on a whole minute, and `startDate` then gives the time.
     public var cronExpression: String?
     public var channel: String
     public var recipients: [String]

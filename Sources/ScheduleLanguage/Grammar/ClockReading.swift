@@ -22,6 +22,7 @@ enum ClockReading {
         var result = clock
         if clock.hour == 24, clock.minute == 0, clock.second == 0 {
             result.hour = 0
+            result.endsDay = true
             result.reading = .exact
         }
         guard (0...23).contains(result.hour), (0...59).contains(result.minute), (0...59).contains(result.second) else {
@@ -50,7 +51,7 @@ enum ClockReading {
     /// Shares am and pm over a list: "6, 7 and 8 am", "1 and 4 pm", "9, 12 and 3pm", "8am and 5".
     static func distributed(_ clocks: [WrittenClock]) throws(Refusal) -> [WrittenClock] {
         guard clocks.contains(where: \.hasMeridiem) else {
-            if let clocks = try overNoon(clocks) { return clocks }
+            if let clocks = overNoon(clocks) { return clocks }
             return try ascending(wholeDay(clocks))
         }
         var result = clocks
@@ -66,15 +67,15 @@ enum ClockReading {
     }
 
     /// Resolves a list of bare hours that starts in the morning and continues past noon: "8, 12, 4 and 8 again", "at 9
-    /// and 3". A time with minutes could also be on the 24-hour clock, so it needs clarification.
-    private static func overNoon(_ clocks: [WrittenClock]) throws(Refusal) -> [WrittenClock]? {
+    /// and 3". A time with minutes could also be on the 24-hour clock, so it is left as it is.
+    private static func overNoon(_ clocks: [WrittenClock]) -> [WrittenClock]? {
         guard clocks.allSatisfy(\.isAmbiguous), let first = clocks.first, first.hour > 6 else { return nil }
         var result: [WrittenClock] = []
         for clock in clocks {
             let morning = applying(isAfternoon: clock.hour == 12, to: clock)
             let last = result.last?.minuteOfDay ?? -1
             guard let next = [morning, clock.pm].first(where: { $0.minuteOfDay > last }) else { return nil }
-            if next.hour > 12, clock.reading == .asWritten { throw .ambiguousHour(clock.hour) }
+            if next.hour > 12, clock.reading == .asWritten { return nil }
             result.append(next)
         }
         return result.contains { $0.hour > 12 } ? result : nil

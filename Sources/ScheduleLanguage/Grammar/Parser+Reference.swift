@@ -271,11 +271,14 @@ extension Fragment.Kind {
         switch self {
         case .times:
             guard let clock, amount.unit < .day else { return nil }
-            // "coffee at 4:30, remind me 20 minutes before" has to say am or pm.
-            if clock.isAmbiguous, clock.hour <= 6, !isAlarm || clock.reading == .face { return nil }
             let minute = clock.minuteOfDay - amount.seconds / 60
             var moved = WrittenClock(hour: minute / 60, minute: minute % 60)
             if moved.hour > 6, clock.isAmbiguous { moved.reading = clock.reading }
+            if clock.isAmbiguous, clock.hour <= 6, !isAlarm || clock.reading == .face {
+                // "coffee at 4, remind me 20 minutes before" has to say am or pm.
+                guard clock.reading == .asWritten, (1...11).contains(moved.hour) else { return nil }
+                (moved.reading, moved.eventHour) = (.asWritten, clock.hour)
+            }
             return (0..<1440).contains(minute) ? .times([moved]) : nil
         // "our anniversary is on 8 August, remind me two weeks before every year"
         case .dates(let days, false) where days.count == 1 && everyYear && (.day ... .week).contains(amount.unit):

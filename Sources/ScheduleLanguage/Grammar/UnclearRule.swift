@@ -37,9 +37,10 @@ extension Reader {
         if isWord(index, "every each"), !word(index + 1).isEmpty, isWord(index + 2, "day night evening morning") {
             return (.unknownDays(quote(index + 1..<index + 3)), index + 3)
         }
-        // "pack lunches school nights"; not "drive to work nights" or "close the gym evenings"
+        // "pack lunches school nights"; not "drive to work nights" or "plan date nights every Sunday"
         if isWord(index, Self.kindsOfDay), isWord(index + 1, "days nights evenings afternoons mornings"),
-            !isWord(index - 1, Sentence.determiners), !isWord(index - 1, "to at from for about")
+            !isWord(index - 1, Sentence.determiners), !isWord(index - 1, "to at from for about"),
+            !(0..<count).contains(where: { $0 != index + 1 && namesDays($0) })
         {
             return (.unknownDays(quote(index..<index + 2)), index + 2)
         }
@@ -50,6 +51,24 @@ extension Reader {
             return (.changeOfSchedule, index + 2)
         }
         return vague(index) ?? pastTime(index) ?? weekNumber(index) ?? eventTime(index)
+    }
+
+    /// Whether the token says on which days to run, unlike the "Friday" of "until Friday".
+    private func namesDays(_ index: Int) -> Bool {
+        guard !mentions("until through starting except", in: max(0, index - 3)..<index) else { return false }
+        if case .date? = kind(index) { return true }
+        return weekday(index) != nil || month(index) != nil || ordinal(index) != nil
+            || unit(index).map { $0 >= .day || word(index - 2) == "in" } == true
+            || isWord(index, "today tonight tomorrow daily nightly weekly monthly quarterly yearly annually")
+            || isWord(index, "weekday weekdays weekend weekends")
+            || isWord(index - 1, "every each this") && partOfDay(index) != nil
+    }
+
+    /// Whether parts of the day occur only in the task, as in "plan date nights".
+    var hasOnlyKindsOfDay: Bool {
+        let parts = (0..<count).filter { partOfDay($0) != nil || isWord($0, "tonight nightly weeknight weeknights") }
+        return !parts.isEmpty
+            && parts.allSatisfy { isWord($0 - 1, Self.kindsOfDay) && isWord($0, "nights evenings afternoons mornings") }
     }
 
     private static let kindsOfDay = WordSet(

@@ -64,6 +64,9 @@ struct Utterance {
     /// Whether the task makes a morning hour doubtful.
     var mentionsEvening: Bool { reader.mentions("dinner supper bed bedtime evening") }
 
+    /// Whether the task rules a morning hour out, unlike "make the bed".
+    var isOfEvening: Bool { says("dinner|supper|bedtime|evening|to bed|for bed|before bed") && !mentionsMorning }
+
     /// Whether the task is a daytime activity or message for people, unlike "clear /tmp on srv3".
     var isOfPeople: Bool {
         let isTechnical = reader.tokens.contains { token in

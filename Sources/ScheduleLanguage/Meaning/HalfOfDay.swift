@@ -15,6 +15,11 @@ struct HalfOfDay {
     let utterance: Utterance
     /// The present minute of the day.
     let now: Int
+    /// The zone that the prompt names.
+    let zone: String?
+    let guess: SecondGuess?
+    /// Whether the times lie within a window in the daytime, as in "from 9am to 5pm UTC except at 1:00".
+    var isDaytime = false
     /// What has been assumed, for the job's metadata.
     private(set) var notes: [String] = []
 
@@ -29,19 +34,32 @@ struct HalfOfDay {
         if day == .today, evening <= 24 * 60, (morning..<evening).contains(now) {
             return length > 0 ? assuming(clock.pm) : clock.pm
         }
+        if isInUTC(clock) { return clock.am }
+        let hour = clock.eventHour ?? clock.hour
         if utterance.reader.isAlarm, clock.hour > 3 {
             // "set an alarm to fetch the children" wakes nobody.
             return utterance.says("remind|alarm to") ? assuming(clock.am) : clock.am
         }
         let isSoon = day == .unnamed && (evening - Self.soon..<evening).contains(now)
-        if isSoon, clock.hour >= 6, utterance.verb != .job, !utterance.mentionsMorning { return assuming(clock.pm) }
+        if isSoon, hour >= 6, utterance.verb != .job, !utterance.mentionsMorning { return assuming(clock.pm) }
         if clock.hour > 6 { return day == .recurring && !utterance.mentionsEvening ? clock.am : assuming(clock.am) }
-        let isPersonal = utterance.verb == .reminder || utterance.isOfPeople
-        if isPersonal, clock.hour < 6 { return assuming(clock.pm) }
-        // Only the 24-hour clock is left to decide, which jobs and timetables use. It always has minutes.
-        let isErrand = utterance.verb == .reminder || isPersonal && day != .recurring || utterance.mentionsEvening
-        guard clock.reading == .asWritten, !isErrand else { throw .ambiguousHour(clock.hour) }
-        return utterance.verb == .job ? clock.am : assuming(clock.am)
+        let isTechnical = utterance.verb == .job || mayBeLiteral(clock) && utterance.isUpkeep
+        let isPersonal = !isTechnical && (utterance.verb == .reminder || utterance.isOfPeople)
+        if isPersonal, hour < 6 { return assuming(clock.pm) }
+        // Only the 24-hour clock is left to decide. It always has minutes.
+        guard clock.reading == .asWritten else { throw .ambiguousHour(clock.hour) }
+        if !isTechnical, hour > 3, utterance.isOfEvening { return assuming(clock.pm) }
+        let isClear = utterance.verb == .job || utterance.verb == .reminder && utterance.mentionsMorning
+        return isClear && !utterance.mentionsEvening ? clock.am : assuming(clock.am)
+    }
+
+    private func mayBeLiteral(_ clock: WrittenClock) -> Bool {
+        clock.reading == .asWritten && clock.hour < 12 && guess != .spokenClock && !isDaytime
+    }
+
+    /// Such a time is on the 24-hour clock. GMT is also the everyday time of Britain.
+    private func isInUTC(_ clock: WrittenClock) -> Bool {
+        zone == "UTC" && mayBeLiteral(clock) && !utterance.reader.mentions("gmt greenwich")
     }
 
     /// A list that has reached the afternoon stays there: "at 4 and 8".
@@ -49,7 +67,10 @@ struct HalfOfDay {
         var result: [WrittenClock] = []
         for clock in clocks {
             let goesOn = result.last.map { $0.hasMeridiem && $0.hour > 12 && $0.minuteOfDay < clock.pm.minuteOfDay }
-            result.append(clock.isAmbiguous && goesOn == true ? assuming(clock.pm) : try time(clock, on: day))
+            let next = clock.isAmbiguous && goesOn == true ? assuming(clock.pm) : try time(clock, on: day)
+            // "at 9:00 and 8:00"
+            let goesBack = clocks.allSatisfy(\.isAmbiguous) && next.minuteOfDay < result.last?.minuteOfDay ?? 0
+            result.append(goesBack ? assuming(next) : next)
         }
         return result
     }
@@ -58,7 +79,7 @@ struct HalfOfDay {
     mutating func window(from: WrittenClock?, to: WrittenClock?, on day: Day) throws(Refusal) -> (
         from: WrittenClock?, to: WrittenClock?
     ) {
-        guard let from else { return (nil, try to.map { to throws(Refusal) in try end(to, on: day) }) }
+        guard let from else { return (nil, to.map { end($0, on: day) }) }
         guard let to else { return (try time(from, on: day), nil) }
         guard to.isAmbiguous else {
             guard from.isAmbiguous, to.hasMeridiem else { return (from, to) }
@@ -69,20 +90,21 @@ struct HalfOfDay {
         let last = to.next(after: first)
         guard !from.isAmbiguous, !from.hasMeridiem, last.hour != to.hour else { return (first, last) }
         // "09:00 to 5:00" may be on the 24-hour clock, and "18:00 to 8:00" is.
-        guard from.hour > 12 else { return (first, assuming(last)) }
-        guard to.reading == .asWritten else { throw .ambiguousHour(to.hour) }
+        guard from.hour > 12, to.reading == .asWritten else { return (first, assuming(last)) }
         return (first, assuming(WrittenClock(hour: to.hour, minute: to.minute)))
     }
 
     /// An end without a start closes a window that opens now, or in the morning of its day.
-    private mutating func end(_ clock: WrittenClock, on day: Day) throws(Refusal) -> WrittenClock {
+    private mutating func end(_ clock: WrittenClock, on day: Day) -> WrittenClock {
         guard clock.isAmbiguous else { return clock }
+        if isInUTC(clock) { return clock.am }
         // "until 6:00 tomorrow" can be the end of the night.
         if day == .later, clock.reading == .asWritten, (utterance.verb == .job ? 1...6 : 6...6).contains(clock.hour) {
-            throw .ambiguousHour(clock.hour)
+            return assuming(clock.am)
         }
         let opening = [.today, .unnamed].contains(day) ? now : 7 * 60 - 1
-        return assuming(clock.next(after: WrittenClock(hour: opening / 60, minute: opening % 60)))
+        let next = clock.next(after: WrittenClock(hour: opening / 60, minute: opening % 60))
+        return assuming(guess == .otherEnd && opening < next.minuteOfDay ? clock.pm : next)
     }
 
     private mutating func assuming(_ clock: WrittenClock) -> WrittenClock {

@@ -33,10 +33,10 @@ extension Interpreter {
         if let end = frame.end { recurrence.end = try endPoint(end, from: recurrence.start) }
         // "every day this week", "every Monday next month"
         if let period = frame.period {
-            guard recurrence.start == nil, recurrence.end == nil else { throw .twoBounds }
+            guard recurrence.start == nil || isStartDayAssumed, recurrence.end == nil else { throw .twoBounds }
             let first = calendar.start(of: period.unit, ahead: period.ahead)
             let last = calendar.start(of: period.unit, ahead: period.ahead + 1).adding(days: -1)
-            if period.ahead > 0 { recurrence.start = CivilDateTime(date: first) }
+            if period.ahead > 0, recurrence.start == nil { recurrence.start = CivilDateTime(date: first) }
             recurrence.end = CivilDateTime(date: last, hour: 23, minute: 59)
         }
         if let start = recurrence.start, let end = recurrence.end, end < start {
@@ -69,9 +69,7 @@ extension Interpreter {
             throw .clarify("two_bounds", "An interval within a day and several days were said; say from when to when.")
         }
         var day = frame.moments.removeFirst()
-        if let from = frame.windows.first?.from, fallsOnNextDay(from.minuteOfDay, of: day, frame.dayParts) {
-            day = try dayAfter(day)
-        }
+        if let window = frame.windows.first, opensOnNextDay(window, of: day) { day = try dayAfter(day) }
         frame.start = BoundPoint(day: day)
         frame.end = BoundPoint(day: day)
     }
@@ -94,7 +92,7 @@ extension Interpreter {
         if let start, date < start.date, case .date(let written) = day, written.year == nil {
             date = date.adding(months: 12)
         }
-        guard date >= calendar.today else { throw .past }
+        guard date >= min(calendar.today, asker.today) else { throw .past }
         if let clock = point.clock { return CivilDateTime(date: date, hour: clock.hour, minute: clock.minute) }
         // "until next month" and "until 2027" exclude the period that they name.
         let isExclusive =

@@ -12,6 +12,20 @@ extension Interpreter {
         return minute < Self.endOfNight && parts.contains(.night)
     }
 
+    /// Whether the time of a start, an end or a window is a "00:00" that begins the day which it names.
+    private mutating func beginsDay(_ clock: WrittenClock?, _ parts: [DayPart]) -> Bool {
+        guard clock?.beginsDay == true, !fallsOnNextDay(0, of: nil, parts) else { return false }
+        if guess == .spokenClock { notes.append("00:00 is assumed to be the end of its day") }
+        return guess != .spokenClock
+    }
+
+    mutating func opensOnNextDay(_ window: Window, of day: DayReference) -> Bool {
+        guard let from = window.from, fallsOnNextDay(from.minuteOfDay, of: day, frame.dayParts) else { return false }
+        // "today from midnight to 6pm" is no night.
+        let isDaytime = frame.dayParts.isEmpty && window.to?.hour ?? 0 >= 12 && guess != .spokenClock
+        return !isDaytime && !beginsDay(from, frame.dayParts)
+    }
+
     func dayAfter(_ day: DayReference) throws(Refusal) -> DayReference {
         .on(try asker.date(of: day, minute: nil).adding(days: 1))
     }
@@ -31,22 +45,35 @@ extension Interpreter {
     }
 
     private mutating func day(ofStart start: BoundPoint, at minute: Int) throws(Refusal) -> DayReference? {
-        if let day = start.day { return fallsOnNextDay(minute, of: day, start.parts) ? try dayAfter(day) : day }
+        if let day = start.day {
+            let isLater = fallsOnNextDay(minute, of: day, start.parts) && !beginsDay(start.clock, start.parts)
+            return isLater ? try dayAfter(day) : day
+        }
+        isStartDayAssumed = true
+        if let first = firstDayOfPeriod, first > calendar.today { return .on(first) }
         // As in a timer, "every 4 hours from 20:00" is another way to list the hours.
         let isTimer = start.clock?.hasMeridiem == false && frame.timeStep?.seconds ?? 0 > 3600 && frame.end == nil
-        if isTimer, !utterance.saysStart {
+        if isTimer, !utterance.saysStart, firstDayOfPeriod == nil {
             notes.append("the runs are assumed to begin now; say 'starting at' for a later start")
             return nil
         }
         // In the evening, a morning is tomorrow's. Any other start that has passed only sets the times of the runs.
-        let isTomorrow = minute < 12 * 60 && calendar.minuteOfDay >= 18 * 60
+        let isTomorrow = minute < 12 * 60 && calendar.minuteOfDay >= 18 * 60 && guess != .begunStart
         notes.append("the start is assumed to be \(isTomorrow ? "tomorrow" : "today")")
         return .on(calendar.today.adding(days: isTomorrow ? 1 : 0))
     }
 
+    /// "next week", "in March"
+    private var firstDayOfPeriod: CivilDate? {
+        if let period = frame.period { return calendar.start(of: period.unit, ahead: period.ahead) }
+        guard let months = frame.months?.months, frame.dayStep == nil else { return nil }
+        return (0..<12).map { calendar.start(of: .month, ahead: $0) }.first { months.contains($0.month) }
+    }
+
     /// Returns nil for an end that only repeats that of a window.
-    private func day(ofEnd end: BoundPoint, at minute: Int) throws(Refusal) -> DayReference? {
+    private mutating func day(ofEnd end: BoundPoint, at minute: Int) throws(Refusal) -> DayReference? {
         if let day = end.day {
+            if beginsDay(end.clock, end.parts) { return day }
             return minute == 0 || fallsOnNextDay(minute, of: day, end.parts) ? try dayAfter(day) : day
         }
         // "starting at 8pm tonight until 11pm"
@@ -86,11 +113,25 @@ extension Interpreter {
         } else if overflow.isEmpty, hasDates || frame.dayStep == .day || isOfJob && utterance.hasObject {
             // "virus scan Saturday nights at 1am" and "nightly at 2 except Sundays" are read as in a crontab.
             notes.append("the night is assumed to be the early hours of the named day")
-        } else {
-            guard late == minutes, !hasDates else { throw .nightOfTwoDays }
+        } else if late == minutes, !hasDates {
             recurrence.days.weekdays = recurrence.days.weekdays.map { Set($0.map { ($0 + 1) % 7 }) }
             notes.append("the night is assumed to be the one after the named day")
+        } else {
+            // "on weeknights from 10pm to 2am" names whole nights, which "on weekdays" need not.
+            let namesNights = fallsOnNextDay(0, of: nil, parts) && frame.days?.days.count ?? 7 < 7
+            guard frame.timeStep == nil && overflow.isEmpty || recurrence.days.isRange && !namesNights else {
+                throw .nightOfTwoDays
+            }
+            notes.append("the hours after midnight are assumed to be those of the named days, as in cron")
         }
+    }
+}
+
+extension DayPattern {
+    /// "on weekdays", "on weekends", "Monday to Thursday"; not "on Fridays and Saturdays"
+    fileprivate var isRange: Bool {
+        guard let weekdays else { return monthDays.count + dates.count > 2 }
+        return weekdays == [0, 6] || weekdays.count { weekdays.contains(($0 + 1) % 7) } > 1
     }
 }
 

@@ -14,9 +14,10 @@ extension Interpreter {
     mutating func applyDeadline() throws(Refusal) {
         // In "every year on March 15, before April", it is no end.
         guard let deadline, frame.end == nil, !frame.isYearly, frame.dates.isEmpty, frame.months == nil else { return }
-        guard let day = deadline.day, frame.lasting != nil || frame.runs != nil else {
+        guard frame.lasting != nil || frame.runs != nil else {
             throw .clarify("ambiguous_end", "On which day does it end? Say for example 'until May 31'.")
         }
+        guard let day = deadline.day else { return notes.append("the season is assumed not to end the runs") }
         frame.end = BoundPoint(day: day, isInclusive: false)
     }
 

@@ -112,8 +112,10 @@ extension Interpreter {
         let minutes = frame.minutes.isEmpty ? [start.minute] : frame.minutes
         let first = hours == 1 ? 0 : start.hour
         // Without an end, an interval that divides 24 hours wraps around the clock. Any other stops at midnight.
-        let isBounded = frame.windows.isEmpty && (frame.end != nil || frame.runs != nil)
-        let length = hours == 1 || isBounded ? 24 : windowLength ?? (24 % hours == 0 ? 24 : 24 - first)
+        let hasPeriod = frame.lasting?.unit ?? .hour >= .day || frame.period != nil || frame.months != nil
+        let isBounded = frame.windows.isEmpty && (frame.end != nil || frame.runs != nil || hasPeriod)
+        let startsLate = frame.start?.day != nil && windowLength == nil && first + hours >= 24
+        let length = hours == 1 || isBounded || startsLate ? 24 : windowLength ?? (24 % hours == 0 ? 24 : 24 - first)
         // "every 5 hours from 20:00": midnight comes before the second run.
         guard 24 % hours == 0 || windowLength != nil || hours < length else { throw .inexact("every \(hours) hours") }
         if 24 % hours != 0, frame.windows.isEmpty {

@@ -25,10 +25,9 @@ extension Interpreter {
         case (nil, let end?) where hasDays:
             // "on weekdays until 2am" can be the end of each evening.
             if frame.moments.isEmpty, !end.isAmbiguous, (1..<Self.endOfNight).contains(end.minuteOfDay) {
-                throw .clarify("window_not_said", "From when? Say for example 'from midnight to 2am'.")
+                notes.append("a day's runs are assumed to begin at midnight")
             }
-        // "daily, every 8 hours starting at 2pm" goes on through the night.
-        case (_?, nil) where frame.dayStep == .day && frame.period == nil && step.seconds >= 4 * 3600: return
+        case (_?, nil) where goesThroughNight(step): return
         case (_?, nil) where hasDays || !frame.minutes.isEmpty:
             notes.append("a day's runs are assumed to end at midnight")
         default: return
@@ -37,19 +36,33 @@ extension Interpreter {
         if window.to != nil { frame.end = nil }
     }
 
+    /// "every 8 hours starting at 2pm" does so with "daily", and within a period such as "this week" or "in March".
+    private func goesThroughNight(_ step: Amount) -> Bool {
+        let isLong = step.seconds >= 4 * 3600
+        if frame.dayStep == .day { return isLong }
+        var rest = frame
+        rest.months = nil
+        guard !rest.hasDay, !frame.exceptions.contains(where: \.isOfDays) else { return false }
+        return frame.months != nil ? isLong : frame.period != nil && step.seconds > 3600
+    }
+
     /// Resolves am and pm in each window.
     mutating func settleWindows() throws(Refusal) {
         // "every hour from Friday 9pm until 2am" can also be one night.
         if !frame.windows.isEmpty, frame.start?.day != nil, frame.end == nil, !frame.hasDay {
             notes.append("those hours are assumed to repeat every day")
         }
-        for (index, window) in frame.windows.enumerated() {
+        for (index, var window) in frame.windows.enumerated() {
             if let from = window.from, from.isAmbiguous, window.to?.isAmbiguous == true,
                 utterance.says("overnight from|overnight between")
             {
-                throw .ambiguousHour(from.hour)
+                guard from.hour < 6 else { throw .ambiguousHour(from.hour) }
+                window.from = from.am
             }
             frame.windows[index] = try settled(window, part: frame.dayParts.first)
+        }
+        if let from = frame.windows.first?.from, let to = frame.windows.first?.to {
+            halfOfDay.isDaytime = from.hour > 6 && to.hour > max(12, from.hour)
         }
         for index in frame.exceptions.indices {
             guard let window = frame.exceptions[index].window else { continue }
@@ -80,7 +93,7 @@ extension Interpreter {
 
     private func range(_ window: Window) throws(Refusal) -> MinutesOfDay {
         let from = window.from?.minuteOfDay ?? 0
-        guard let to = window.to else { return MinutesOfDay(from..<1440) }
+        guard let to = window.to, window.from != nil || to.minuteOfDay > 0 else { return MinutesOfDay(from..<1440) }
         var end = to.minuteOfDay
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
         let isHourly = (frame.timeStep?.seconds ?? 0) % 3600 == 0

@@ -8,12 +8,15 @@ struct Interpreter {
     /// The calendar in the request's zone. "Tomorrow" is resolved here even if the time is given in another zone.
     let asker: MomentCalendar
     let deadline: Deadline?
-    lazy var halfOfDay = HalfOfDay(utterance: utterance, now: calendar.minuteOfDay)
+    let guess: SecondGuess?
+    lazy var halfOfDay = HalfOfDay(utterance: utterance, now: calendar.minuteOfDay, zone: frame.zone, guess: guess)
     var notes: [String] = []
     var isDayAssumed = false
+    var isStartDayAssumed = false
 
     mutating func schedule() throws(Refusal) -> Schedule {
         noteOwnZone()
+        dropPartOfTask()
         try makeStep()
         makePeriod()
         try checkFrame()
@@ -36,6 +39,13 @@ struct Interpreter {
             return
         }
         notes.append("\(name.text.uppercased()) is assumed to be the time of \(zone)")
+    }
+
+    /// The nights of "plan date nights every Sunday" suit "at 8", but say nothing about "at 2:00" or "at 10am".
+    private mutating func dropPartOfTask() {
+        guard let part = frame.dayParts.first, utterance.reader.hasOnlyKindsOfDay else { return }
+        let hours = frame.times.map { try? ClockReading.applying(part, to: $0).hour }
+        if hours.contains(where: { $0 == nil || part == .night && $0 ?? 0 < 6 }) { frame.dayParts = [] }
     }
 
     /// Converts "4 times an hour" and "at 20 past" to intervals, so that the same bounds and checks apply to them.

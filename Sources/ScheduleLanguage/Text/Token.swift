@@ -91,6 +91,13 @@ struct WrittenClock: Hashable, Sendable {
     var reading = Reading.exact
     /// Whether am or pm was written (or noon, midnight).
     var hasMeridiem = false
+    /// Whether it was written as 24:00.
+    var endsDay = false
+    /// The 6 of "at 6:10, remind me 30 minutes before", which decides the half of the day.
+    var eventHour: Int?
+
+    /// Whether it is 00:00, which unlike "midnight" begins its day.
+    var beginsDay: Bool { minuteOfDay == 0 && !hasMeridiem && !endsDay }
 
     /// Minutes since midnight.
     var minuteOfDay: Int { hour * 60 + minute }

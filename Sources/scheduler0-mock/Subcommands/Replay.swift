@@ -116,11 +116,16 @@ struct Replay: ParsableCommand {
             return notes + ["First difference at \(failure)"] + (isOwn ? [] : ["\(origin)."])
         }
         let reached = verdict.endedAfter ?? count
-        let unanswered = verdict.unansweredWebhooks(inFirst: reached).map {
+        var gaps = verdict.unansweredWebhooks(inFirst: reached).map {
             "The recording ends before the handler responded to \($0)."
         }
+        if case let prompts = verdict.uncomparedPrompts(inFirst: reached), prompts > 0 {
+            gaps.append(
+                "Not compared: \(counted(prompts, "prompt")), because an older release's recording keeps their results."
+            )
+        }
         let replayed = "Replayed \(reached) of \(counted(recording.stepCount, "step"))"
-        if notes.isEmpty { return unanswered + ["\(replayed): every response matches."] }
-        return notes + unanswered + ["\(replayed). \(origin), and differs only as noted."]
+        if notes.isEmpty { return gaps + ["\(replayed): every response matches."] }
+        return notes + gaps + ["\(replayed). \(origin), and differs only as noted."]
     }
 }
