@@ -6,12 +6,32 @@ const process = require("node:process");
 /** @type {string[] | undefined} */
 let defaults;
 
-/** Options such as `--import tsx`, without Node's defaults, and without the test runner's options and their values. */
+const LONG_NAMES = new Map([["-r", "--require"], ["-C", "--conditions"], ["--loader", "--experimental-loader"]]);
+/** The options of the test runner that can decide a test's result. The others select tests and report on them. */
+const RESULT_OPTIONS = /^--test-(timeout|force-exit|global-setup)\b/;
+
+/** Options such as `--import tsx`, each once, without Node's defaults and most options of the test runner. */
 function nodeOptions() {
-  const all = process.execArgv;
-  const words = all.filter((word, index) => !(word.startsWith("-") ? word : all[index - 1] ?? "").startsWith("--test"));
-  if (!process.env.SCHEDULER0_SWEEP || !process.env.NODE_TEST_CONTEXT) return words;
-  return words.filter((word) => !(defaults ??= readDefaults()).includes(word));
+  const isSwept = process.env.SCHEDULER0_SWEEP && process.env.NODE_TEST_CONTEXT;
+  // From Node 24 on, `node --test` passes an option both as `--name=value` and as it was typed.
+  const options = new Map(withValues(process.execArgv).map((words) => {
+    const [name, ...value] = words;
+    return [[LONG_NAMES.get(name) ?? name, ...value].join("="), words];
+  }));
+  return [...options]
+    .filter(([option]) => !option.startsWith("--test") || RESULT_OPTIONS.test(option))
+    .filter(([option]) => !isSwept || !(defaults ??= readDefaults()).includes(option))
+    .flatMap(([, words]) => words);
+}
+
+/** Groups each option with the value that follows it. @param {string[]} words @returns {string[][]} */
+function withValues(words) {
+  const options = [];
+  for (const word of words) {
+    if (word.startsWith("-") || !options.length) options.push([word]);
+    else options.at(-1).push(word);
+  }
+  return options;
 }
 
 /** From Node 24 on, `node --test` passes its defaults to each file. This file prints them when it is run that way. */

@@ -96,8 +96,10 @@ def test_in_node_the_runner_and_not_a_suffix_makes_a_file_a_test(node_project):
 @pytest.mark.slow
 def test_the_command_of_a_finding_has_the_users_options_and_not_nodes_defaults(node_project, monkeypatch):
     monkeypatch.setenv("PATH", str(newer_tool("nodejs=24", "node").parent), prepend=":")
-    _, output = sweep(node_project, "node", "--stack-trace-limit=30", "--test", "plans-spec.js")
-    assert " -- node --stack-trace-limit=30 --test '--test-name-pattern=" in output, output
+    options = ["--stack-trace-limit=30", "--import", "node:os", "-r", "node:fs", "--test-timeout=60000"]
+    _, output = sweep(node_project, "node", *options, "--test", "plans-spec.js")
+    printed = output.partition(" -- node ")[2].partition(" --test '--test-name-pattern=")[0]
+    assert sorted(printed.split()) == sorted(options), output
 
 
 @pytest.mark.extra
