@@ -53,6 +53,8 @@ static const unsigned char page_script[] = {
 ,
 #embed "../MockServer/Page/pending.js"
 ,
+#embed "../MockServer/Page/selection.js"
+,
 #embed "../MockServer/Page/undo.js"
 ,
 #embed "../MockServer/Page/data.js"

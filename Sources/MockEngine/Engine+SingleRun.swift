@@ -27,12 +27,14 @@ extension Engine {
         switch try source.attempt(run) {
         case .handedOver, .reported: return .handedOver
         case .ends(let outcome, _):
+            try source.beganByHand(run)
             try source.ended(run, outcome, next: planned(job, Source.number, db))
             result = .ended(outcome)
         case .calls:
             var delivery = try source.delivery(deliveries.nextID(), of: [run])
             delivery.cause.jobs = [try source.name(of: job)]
             delivery.cause.runAt = run.runAt
+            try source.beganByHand(run)
             result = .calls(withFaults(delivery))
         }
         try source.close()

@@ -51,6 +51,8 @@ package protocol JobSource: AnyObject {
     /// A cache key, or nil if there is none. Jobs with the same key and the same next run have the same later runs.
     func rhythm(of job: Job) -> String?
 
+    /// Tells the source that a manual run has begun, after its webhook was built.
+    func beganByHand(_ run: Run<Job>) throws
     /// Records the outcome of an attempt. `next` is the time of the following run.
     func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws
     /// Tells the source that the engine has planned the job's next run.
@@ -67,6 +69,7 @@ extension JobSource {
     package func name(of job: Int64) throws -> JSON { .int(job) }
     package func worker(of job: Job) -> Int64? { nil }
     package func willShare(_ runs: inout [Run<Job>]) throws {}
+    package func beganByHand(_ run: Run<Job>) throws {}
     package func finished(_ run: Run<Job>) throws {}
 }
 

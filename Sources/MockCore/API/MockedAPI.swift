@@ -69,8 +69,8 @@ protocol MockedAPI: AnyObject {
     func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary?
     /// The next runs of a job, or the reason why it has none.
     func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant])
-    /// Throws if the control API may not run the job.
-    func checkManualRun(of job: Int64, _ db: Database) throws
+    /// Throws if the control API may not run the job. Returns a hint about the webhook of that run, if it needs one.
+    func checkManualRun(of job: Int64, _ db: Database) throws -> String?
     /// Why the run that just ended failed without a webhook.
     func failureReason(of job: Int64, _ db: Database) throws -> String
     /// The finished runs of every job between two instants, inclusive.

@@ -43,6 +43,8 @@ enum OldRule {
     case workersReportsUnnoticed
     /// Only jobs, projects and credentials were decoded strictly.
     case fewerStrictBodies
+    /// No webhook named a manual run as its previous run.
+    case manualRunsAreNotPrevious
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -57,6 +59,7 @@ enum OldRule {
         case .quirksAsRead: 5
         case .quirksAsFirstRecorded, .jobsEndWithTheirLastRun: 6
         case .workersReportsUnnoticed, .fewerStrictBodies: 7
+        case .manualRunsAreNotPrevious: 9
         }
     }
 }

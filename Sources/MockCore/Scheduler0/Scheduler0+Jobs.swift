@@ -109,8 +109,10 @@ extension Scheduler0 {
         return (reason, reason == nil ? try outlook.instants(count: count) : [])
     }
 
-    func checkManualRun(of id: Int64, _ db: Database) throws {
-        guard let job = try JobRuns(api: self, db: db).find(id)?.job, job.executorType == .local else { return }
+    func checkManualRun(of id: Int64, _ db: Database) throws -> String? {
+        guard let job = try JobRuns(api: self, db: db).find(id)?.job, job.executorType == .local else {
+            return try ManualRuns(api: self, db: db).hint(job: id)
+        }
         throw ControlError(
             status: 409, error: "job \(id) belongs to a local executor, which pulls and runs its own jobs",
             hint: "GET /api/v1/local-executors/\(job.executorID ?? 0)/jobs pulls them")

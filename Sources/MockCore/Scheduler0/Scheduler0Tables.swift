@@ -11,6 +11,15 @@ enum Scheduler0Tables {
         \(inferredQuotaStops)
         """
 
+    /// See `ManualRuns`. A later migration adds this table.
+    static let manualRuns = """
+        CREATE TABLE manual_runs (
+            job_id INTEGER NOT NULL REFERENCES jobs(id) ON DELETE CASCADE, after_run INTEGER, run_at INTEGER NOT NULL,
+            state INTEGER
+        );
+        CREATE INDEX manual_runs_job ON manual_runs(job_id);
+        """
+
     /// Fills `quota_stops` for older data, in which a stopped job can be recognised only until the quota is renewed.
     static let inferredQuotaStops = """
         INSERT INTO quota_stops SELECT jobs.id, jobs.date_modified FROM jobs JOIN accounts ON accounts.id = account_id

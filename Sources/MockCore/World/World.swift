@@ -35,6 +35,7 @@ public final class World {
                 .init(
                     mark: "7 written dates, batches, attempts",
                     sql: [Scheduler0Tables.writtenDatesAndBatches, Scheduler0Tables.attempts]),
+                .init(mark: "8 manual runs", sql: [Scheduler0Tables.manualRuns]),
             ]))
     }
 

@@ -1,5 +1,6 @@
 import CivilTime
 import ContractReport
+import HTTPSyntax
 import MockCore
 
 /// How a delivery ended.
@@ -35,8 +36,16 @@ struct Delivered: Sendable {
     var headers: Headers = []
     /// The part of the body that arrived within the limits on time and size.
     var body: [UInt8] = []
-    /// The requests that followed redirects.
-    var redirects: [(method: String, host: String)] = []
+    var redirects: [Redirect] = []
+}
+
+/// A redirect's status, and the request that followed it.
+struct Redirect: Sendable {
+    let status: Int
+    let method: String
+    let url: String
+
+    var host: String { URLParts(url).address }
 }
 
 extension Delivered {

@@ -31,17 +31,22 @@ struct HTTPDeliveryClient: Sendable {
     func close() { client.close() }
 
     func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
+        var redirects: [Redirect] = []
         do {
-            return try await follow(delivery, within: timeout?.duration ?? Self.longestWait)
-        } catch let error as DeliveryRequest.RequestError {
-            return Delivered(outcome: .failed(reason: error.description))
-        } catch HTTPClient.Failure.unanswered(let reason) {
-            return Delivered(outcome: .failed(reason: reason))
-        } catch HTTPClient.Failure.timedOut {
-            let remedy = "--webhook-timeout or the setting webhookTimeout allows longer"
-            return Delivered(outcome: .failed(reason: "\(DeliveryOutcome.timedOut); \(remedy)"))
+            return try await follow(delivery, within: timeout?.duration ?? Self.longestWait, &redirects)
         } catch {
-            return Delivered(outcome: .cancelled)
+            return Delivered(outcome: Self.outcome(of: error), redirects: redirects)
+        }
+    }
+
+    private static func outcome(of error: any Error) -> DeliveryOutcome {
+        switch error {
+        case let error as DeliveryRequest.RequestError: return .failed(reason: error.description)
+        case HTTPClient.Failure.unanswered(let reason): return .failed(reason: reason)
+        case HTTPClient.Failure.timedOut:
+            let remedy = "--webhook-timeout or the setting webhookTimeout allows longer"
+            return .failed(reason: "\(DeliveryOutcome.timedOut); \(remedy)")
+        default: return .cancelled
         }
     }
 
@@ -57,10 +62,11 @@ struct HTTPDeliveryClient: Sendable {
     }
 
     /// Follows redirects and returns the final response. The time limit covers all requests together.
-    private func follow(_ delivery: Delivery, within limit: Duration) async throws -> Delivered {
+    private func follow(_ delivery: Delivery, within limit: Duration, _ redirects: inout [Redirect]) async throws
+        -> Delivered
+    {
         let clock = WallClock()
         var request = DeliveryRequest(delivery)
-        var redirects: [(method: String, host: String)] = []
         for _ in 0..<Self.redirectLimit {
             var answer = try await client.send(
                 HTTPClient.Request(
@@ -76,7 +82,7 @@ struct HTTPDeliveryClient: Sendable {
             }
             let host = URLParts(next.url).address
             if delivery.allowsRedirect?(host) == false { throw DeliveryRequest.RequestError.withheld(host: host) }
-            redirects.append((next.method, host))
+            redirects.append(Redirect(status: answer.status, method: next.method, url: next.url))
             request = next
         }
         throw DeliveryRequest.RequestError.tooMany(limit: Self.redirectLimit)

@@ -46,7 +46,8 @@ struct ServerLog: WorldObserver {
         let delivery = completed.delivery
         let outcome = completed.delivered.outcome
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
-        let line = "webhook \(delivery.method) \(SecretMask.masked(url: delivery.url)): \(outcome)\(fault)"
+        let redirect = completed.redirect.map { " (\($0))" } ?? ""
+        let line = "webhook \(delivery.method) \(SecretMask.masked(url: delivery.url)): \(outcome)\(fault)\(redirect)"
         let metadata = metadata(jobs: delivery.cause.jobs)
         if outcome.succeeded || delivery.isForContractSuite {
             logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)

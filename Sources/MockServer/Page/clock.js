@@ -157,7 +157,8 @@ function fail(error) {
 }
 
 let saying = [];
-function drawSay() {
+function drawSay() { keepingSelection($("say"), drawSayText); }
+function drawSayText() {
   const say = $("say"), { aim, moving, said, clock } = state;
   const isUnread = !aim?.held && $("until").value.trim() !== "";
   const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undo, online, !!state.loaded, clock?.mode];

@@ -126,6 +126,7 @@ const DETAILS = {
       }, i && other.attempt <= deliveries[i - 1].attempt ? `Sent again ${minuteText(Date.parse(other.at))}` : `Attempt ${other.attempt}`))) : "",
       facts(["Sent", `${fullText(Date.parse(row.at))} to ${row.url}`],
         ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${durationText(row.milliseconds)}`)],
+        ["Redirect", row.redirect && h("span", { class: "odd" }, capital(row.redirect))],
         ["Hint", capital(row.hint ?? "")], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request), ...message("Response", row.answer)];
   },
@@ -156,6 +157,8 @@ async function drawDetails(moved) {
   }
   const focused = box.contains(document.activeElement) && document.activeElement;
   if (key !== state.open || !moved && focused && focused.matches("input")) return;   // what somebody types is left alone
+  if (!moved && holdDetails(content)) return;
+  const selected = moved ? null : selectionIn(box);
   const wasAt = box.scrollTop, unfolded = [...box.querySelectorAll("details")].map(node => node.open);
   const stops = () => [...box.querySelectorAll("button, summary, pre")], place = stops().indexOf(focused);
   box.replaceChildren(...content.filter(part => part !== ""));
@@ -165,6 +168,7 @@ async function drawDetails(moved) {
     [...box.querySelectorAll("details")].forEach((node, i) => { node.open = !!unfolded[i]; });
     if (place >= 0) stops()[place]?.focus({ preventScroll: true });
   }
+  reselect(box, selected);
   box.scrollTop = moved ? 0 : wasAt;
   const match = highlightMatches();
   if (moved) match?.scrollIntoView({ block: "nearest" });

@@ -4,12 +4,14 @@
 const hits = fault => `Applied ${many(fault.applied, "time")}${fault.left != null ? `, ${fault.left} left` : ""}`;
 /** The catalogue is written for a page of text, too: what stands between backquotes is code. */
 const prose = text => (text ?? "").split("`").map((part, i) => i % 2 ? h("code", {}, part) : part);
+const canApply = fault => fault.left !== 0;
 const entryOf = name => state.catalog.find(fault => fault.name === name);
 
 function listFaults() {
-  const row = (name, sees, on) => line(`fault-${name}`, cell(name, on ? "odd" : ""), cell(on ? hits(on) : "", "odd"), h("span", { class: "cut soft" }, ...prose(sees)));
+  const row = (name, sees, on) => line(`fault-${name}`, cell(name, on && canApply(on) ? "odd" : ""), cell(on ? hits(on) : "", "odd"), h("span", { class: "cut soft" }, ...prose(sees)));
   const isOn = new Set(state.faults.map(fault => fault.name)), off = state.catalog.filter(fault => !isOn.has(fault.name));
-  return [...state.faults.length ? [h("h2", { class: "kind" }, "On now"), ...state.faults.map(on => row(on.name, entryOf(on.fault)?.sees, on))] : [],
+  const section = (title, faults) => faults.length ? [h("h2", { class: "kind" }, title), ...faults.map(on => row(on.name, entryOf(on.fault)?.sees, on))] : [];
+  return [...section("On now", state.faults.filter(canApply)), ...section("Used up", state.faults.filter(fault => !canApply(fault))),
     ...[...Map.groupBy(off, fault => fault.kind)].flatMap(([kind, faults]) =>
       [h("h2", { class: "kind" }, HEADINGS[kind] ?? kind), ...faults.map(fault => row(fault.name, fault.sees))])];
 }

@@ -43,7 +43,8 @@ function rowOf(job) {
   rows.set(job.id, row);
   return row;
 }
-function drawJobs() {
+function drawJobs() { keepingSelection($("jobs"), drawJobRows); }
+function drawJobRows() {
   if (!state.jobs.length) { order = []; rows.clear(); drawWelcome(); return; }
   const asked = state.filter.toLowerCase(), text = job => `${job.id} ${job.data} ${job.words} ${job.spec} ${job.timezone} ${job.executor}`;
   const list = state.jobs.filter(job => !asked || text(job).toLowerCase().includes(asked))
@@ -106,7 +107,8 @@ const runButton = (job, tabindex) =>
 async function run(job) {
   try {
     const ran = await call("POST", `jobs/${encodeURIComponent(job.id)}/run`);
-    state.said = [ran.state === "success" ? `${nameOf(job)} ran` : h("span", { class: "bad" }, `${nameOf(job)} failed: ${ran.reason}`)];
+    state.said = [ran.state === "success" ? `${nameOf(job)} ran` : h("span", { class: "bad" }, `${nameOf(job)} failed: ${ran.reason}`),
+      ran.hint && h("span", { class: "odd", title: capital(ran.hint) }, "(again at this instant: its next webhook will look like a repeat)")];
     drawSay();
     if (ran.deliveries.length) open(`delivery-${ran.deliveries.at(-1)}`);
     load("jobs", "timeline", "journal");

@@ -5,7 +5,7 @@ const TABS = { deliveries: "Deliveries", requests: "Requests", faults: "Faults",
 const VIEWS = { deliveries: listDeliveries, requests: listRequests, faults: listFaults, tasks: listTasks };
 
 function drawTabs() {
-  const { totals, faults, requests } = state, focused = document.activeElement?.dataset?.tab;
+  const { totals, requests } = state, faults = state.faults.filter(canApply), focused = document.activeElement?.dataset?.tab;
   const count = { deliveries: totals.deliveries, requests: totals.requests, faults: faults.length && `${faults.length} on` };
   const tab = ([name, words]) => h("button", {
     role: "tab", "data-tab": name, "aria-selected": String(name === state.tab), "aria-controls": "list",
@@ -60,7 +60,7 @@ function drawList() {
   list.setAttribute("aria-label", TABS[state.tab]);
   drawFilters(); drawSearch();
   if (state.tab === "new" && list.firstChild?.id === "sentenceForm") return;
-  list.replaceChildren(...VIEWS[state.tab]());
+  keepingSelection(list, () => list.replaceChildren(...VIEWS[state.tab]()));
   if (focused) list.querySelector(`[data-key="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
   stop("line", list);
 }
@@ -89,7 +89,7 @@ function listDeliveries() {
     : state.jobs.some(job => job.last) ? "No webhook is logged. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
     : "Nothing was sent yet. Move the clock to the next run, and its webhook shows up here.");
   return deliveries.map((row, i) => line(`delivery-${row.id}`, ...stamp(row, deliveries[i - 1]), dot(row.outcome),
-    cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : row.reason ?? row.status, row.reason ? "bad" : ""),
+    cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : `${row.reason ?? row.status}${row.redirect ? ", redirected" : ""}`, row.reason ? "bad" : row.redirect ? "odd" : ""),
     cell(durationText(row.milliseconds), "soft right"), cell(timeNote(row) || (row.attempt > 1 ? `Attempt ${row.attempt}` : ""), "soft"),
     h("span", { class: "cut soft" }, row.fault ? h("span", { class: "odd" }, `Fault ${row.fault}  `) : "", row.url)))
     .concat(older(deliveries, found?.total ?? (only ? totals.matching : totals.deliveries)));

@@ -66,7 +66,7 @@ function chooseZone() {
 // What somebody does is loaded at once. Events wait: many are one load, and one that takes long is followed by a longer pause.
 const waiting = new Set();
 let timer = 0, isLoading = false, isUrgent = false, pause = 0;
-let pressed = false;                                     // nothing is redrawn under a finger: the click would be lost
+let pressed = false;                                     // nothing is redrawn under a finger: the click or the selection would be lost
 function load(...parts) { isUrgent = true; loadSoon(...parts); }
 function loadSoon(...parts) {
   for (const part of parts) waiting.add(part);
@@ -95,8 +95,8 @@ async function loadNow() {
   isLoading = false;
   if (waiting.size && online) loadSoon();
 }
-addEventListener("pointerdown", event => { pressed = !!event.target.closest?.("button"); }, true);
-for (const end of ["pointerup", "pointercancel"]) {
+addEventListener("pointerdown", event => { pressed = !!event.target.closest?.("button, #details pre, #details dl"); }, true);
+for (const end of ["pointerup", "pointercancel", "contextmenu"]) {
   addEventListener(end, () => setTimeout(() => { pressed = false; if (waiting.size) loadSoon(); }), true);
 }
 const everything = () => load("clock", "jobs", "timeline", "journal");

@@ -105,13 +105,14 @@ struct JobDescription {
         return ["\(id) (\(job.row.executorName ?? ""))", target, forwarding]
     }
 
-    private static func lines(of webhook: Remote.Webhook) -> [String] {
+    private static func lines(of webhook: Remote.Webhook) -> [String?] {
         let result = webhook.status.map { "\($0) in \(webhook.duration)" } ?? webhook.reason
         let attempt = webhook.attempt > 1 ? ", attempt \(webhook.attempt)" : ""
         let body = webhook.response?.body ?? .null
         let text = body.isNull ? "" : body.stringValue ?? body.text
-        return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)"]
-            + PlainText.short(text, bodyCharacters).escapedLines
+        let page = Terminal.current == nil ? nil : BodyExcerpt.text(ofPage: text)
+        return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)", webhook.redirect]
+            + PlainText.short(page ?? text, bodyCharacters).escapedLines
     }
 }
 

@@ -27,6 +27,7 @@ struct RunCommand: ParsableCommand {
             .object(whole),
             or: ["Job \(result.jobID) \(outcome)"]
                 + (webhooks.isEmpty ? ["No webhook was sent."] : webhooks.flatMap(Self.lines)))
+        if let hint = result.hint { client.note("Note: \(hint).") }
         if failed { throw CommandFailure.exit(1) }
     }
 
@@ -39,13 +40,23 @@ struct RunCommand: ParsableCommand {
 
     static func lines(_ webhook: Remote.Webhook) -> [String] {
         let url = webhook.url
-        let fault = webhook.faultSuffix
+        let suffix = webhook.faultSuffix + (webhook.redirect.map { ", \(Colour.yellow($0))" } ?? "")
         if webhook.isInjected, let name = webhook.fault { return ["Injected by fault \(name); not sent to \(url)"] }
         guard let status = webhook.status, let body = webhook.response?.body else {
-            return ["No response from \(url)\(fault)"]
+            return ["No response from \(url)\(suffix)"]
         }
-        return ["\(status) from \(url) in \(webhook.duration)\(fault)"]
-            + (body.isNull ? [] : [PlainText.block(body.stringValue ?? body.prettyPrinted())])
+        return ["\(status) from \(url) in \(webhook.duration)\(suffix)"]
+            + (body.isNull ? [] : lines(ofBody: body.stringValue ?? body.prettyPrinted()))
             + hints(of: [webhook])
+    }
+
+    private static func lines(ofBody body: String) -> [String] {
+        guard let terminal = Terminal.current, let start = BodyExcerpt.lines(of: body, width: terminal.width) else {
+            return [PlainText.block(body)]
+        }
+        return start
+            + Terminal.fitted(
+                "The body is shortened. To see all of it, pipe the output, pass --json, or open the webhook in the web UI."
+            )
     }
 }

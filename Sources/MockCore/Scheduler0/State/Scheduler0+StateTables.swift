@@ -4,7 +4,7 @@ import CivilTime
 extension StateTable {
     static let scheduler0 = [
         nodes, accounts, accountFeatures, aiSettings, aiCredits, creditLedger, credentials, projects, executors, leases,
-        pulls, scripts, jobs, attempts, quotaStops, executions, tasks, promptRequests,
+        pulls, scripts, jobs, attempts, quotaStops, manualRuns, executions, tasks, promptRequests,
     ]
 
     private static let modified = column("dateModified", .instant, .null)
@@ -95,6 +95,13 @@ extension StateTable {
     private static let quotaStops = StateTable(
         name: "quotaStops", table: "quota_stops", columns: [id("jobId"), column("stoppedAt", .instant, .now)],
         order: "job_id")
+
+    private static let manualRuns = StateTable(
+        name: "manualRuns", table: "manual_runs",
+        columns: [
+            id("jobId"), column("afterRun", .instant, .null), column("runAt", .instant),
+            column("state", .int(1...2), .null),
+        ], order: "job_id, after_run")
 
     private static let pulls = StateTable(
         name: "pulls", table: "pulls",

@@ -19,6 +19,7 @@ extension Remote {
         /// Whether a fault produced the outcome, so that nothing was sent.
         let isInjected: Bool
         let hint: String?
+        let redirect: String?
         let milliseconds: Double
         /// Only `GET deliveries/{id}` includes this.
         let response: WebhookResponse?
@@ -37,6 +38,7 @@ extension Remote {
             fault = try field.optional("fault")
             isInjected = try field.optional("injected") ?? false
             hint = try field.optional("hint")
+            redirect = try field.optional("redirect")
             milliseconds = try field.required("milliseconds")
             response = try field.optional("answer")
         }

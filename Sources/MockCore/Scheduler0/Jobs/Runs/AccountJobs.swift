@@ -56,6 +56,7 @@ struct AccountJobs {
             logged.lastRun = job.startDate ?? job.dateCreated
             try schedules.setHistory(
                 job: job.id, version: max(1, old.version - 1), lastRun: nil, lastOutcome: old.lastOutcome)
+            try ManualRuns(api: api, db: db).forget(job: job.id)
         } else {
             try schedules.setHistory(job: job.id, version: old.version, lastRun: old.lastRun, lastOutcome: nil)
         }

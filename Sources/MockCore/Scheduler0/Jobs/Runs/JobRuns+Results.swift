@@ -3,7 +3,10 @@ import Scheduler0API
 
 /// Stores the results of runs in the execution log, the quota and the job.
 extension JobRuns {
+    func beganByHand(_ run: Run<Job>) throws { try ManualRuns(api: api, db: db).begin(run) }
+
     func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws {
+        if run.isManual { try ManualRuns(api: api, db: db).end(run, outcome) }
         var isFirstAttempt = run.attempt == 0
         if rules.retriesAttempts, !run.isManual {
             let retries = Retries(run, retryMax: run.job.retryMax, stored: attempts.current(run))

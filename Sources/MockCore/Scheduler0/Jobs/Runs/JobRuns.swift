@@ -252,9 +252,10 @@ final class JobRuns: JobSource {
     private func payload(of run: Run<Job>) throws -> JSON {
         guard let job = try job(of: run) else { return .null }
         let hasFailed = rules.retriesAttempts && attempts.current(run)?.earlierAttempts ?? 0 > 0
+        let previous = try ManualRuns(api: api, db: db).previous(of: run)
         return Payload(quirks: api.quirks).single(
-            job: job.json(api.quirks), lastRun: run.lastRun, as: run.lastRun.map(job.text(ofRun:)),
-            lastOutcome: hasFailed ? .failure : run.lastOutcome)
+            job: job.json(api.quirks), lastRun: previous.at, as: previous.at.map(job.text(ofRun:)),
+            lastOutcome: hasFailed ? .failure : previous.outcome)
     }
 
     /// The System account has no quota, and a local executor's runs are counted when it reports them.
