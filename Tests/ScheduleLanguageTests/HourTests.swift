@@ -101,6 +101,13 @@ import Testing
         ("every 8 hours next week starting at 2pm", "10:20", "0 6-23/8 * * *, 15T14:00, 21T22:00"),
         ("every 5 hours starting at 2pm for 2 days", "10:20", "0 0,5,10,14,19 * * *, 10T14:00, 12T10:00, note"),
         ("plan date nights every Sunday at 5pm", "10:20", "0 17 * * 0, 14T17:00"),
+        ("take the database exam tomorrow at 4:00", "10:20", "11T16:00, note"),
+        ("update the database with Maria tomorrow at 4:00", "10:20", "11T16:00, note"),
+        ("remove old logs from the garden tomorrow at 4:00", "10:20", "11T16:00, note"),
+        ("remove old rows from the database tomorrow at 4:00", "10:20", "11T04:00, note"),
+        ("start dinner tomorrow at 6:30", "10:20", "11T18:30, note"),
+        ("check it hourly on weeknights from 00:00 to 6:00", "10:20", "0 0-6 * * 1-5, 11T00:00, note"),
+        ("drink water every 2 hours starting at 9am this week", "10:20", "0 9-23/2 * * *, 10T11:00, 14T23:00, note"),
         ("plan date nights every Sunday at 2:00", "10:20", "0 14 * * 0, 14T14:00, note"),
     ])
     func theRunsOfAPrompt(prompt: String, time: String, expected: String) throws {

@@ -1,44 +1,47 @@
 extension Utterance {
     /// Whether the task is plainly a machine's, although its verb also suits a chore: "clean up old logs".
     var isUpkeep: Bool {
-        guard let verb = verbIndex, !reader.isWord(verb + 1, "me us him her them my") else { return false }
-        let task = (verb + 1..<reader.count).filter { !taken[$0] }.prefix { !reader.isWord($0, "about with on") }
-        let isOfData = reader.isWord(verb, Self.dataVerbs)
-        guard isOfData || reader.isWord(verb, Self.choreVerbs),
-            !task.contains(where: { reader.isWord($0, Self.people) })
-        else { return false }
-        return task.contains { index in
-            let isData = reader.isWord(index, Self.data)
-            let isStale = reader.isWord(index, Self.stale)
-            return reader.isWord(index, Self.systems) || isOfData && (isData || isStale)
-                || isData && reader.isWord(index - 1, Self.stale)
-        }
+        guard let verb = verbIndex else { return false }
+        let task = (verb + 1..<reader.count).filter { !taken[$0] && !reader.isMark($0) }
+        let object = task.prefix { !reader.isWord($0, Self.endsObject) }
+        guard let noun = object.last, !task.contains(where: suggestsPerson) else { return false }
+        if reader.isWord(verb, Self.machineVerbs) { return true }
+        let (isSystem, isData) = (reader.isWord(noun, Self.systems), reader.isWord(noun, Self.data))
+        let isStale = object.contains { reader.isWord($0, Self.stale) }
+        let isOfSystem = isSystem || isData && task.contains { reader.isWord($0, Self.systems) }
+        if reader.isWord(verb, Self.dataVerbs) { return isOfSystem || isData || isStale }
+        if reader.isWord(verb, Self.removalVerbs) { return isOfSystem || isData && isStale }
+        return reader.isWord(verb, Self.choreVerbs) && isOfSystem || reader.word(noun) == "heartbeat"
     }
 
-    private static let dataVerbs = WordSet(
-        """
-        delete retry truncate aggregate deactivate disable calculate recalculate compute regenerate reprocess requeue \
-        enqueue resync reimport reset
-        """)
+    /// "with Maria", "on my phone", "from the garden"; not "from the database"
+    private func suggestsPerson(_ index: Int) -> Bool {
+        if reader.isWord(index, "me us him her my with about off lunch dinner") { return true }
+        return reader.isWord(index, "from to on at in") && reader.word(index + 1) == "the" && !taken[index + 1]
+            && !(index + 2...index + 3).contains { reader.isWord($0, Self.systems) || reader.isWord($0, Self.data) }
+    }
+
+    private static let endsObject = WordSet("from to on at in into of for and older that which if please")
+    private static let machineVerbs = WordSet(
+        "truncate aggregate recalculate regenerate reprocess requeue enqueue resync reimport")
+    private static let dataVerbs = WordSet("delete retry deactivate disable calculate compute reset")
+    private static let removalVerbs = WordSet("clean clear remove drop wipe empty drain trim cancel close kill")
     private static let choreVerbs = WordSet(
         """
-        clean clear remove drop wipe empty drain trim sweep dump copy move upload download fetch collect update scan \
-        create take generate cancel close kill stop shut scale migrate rerun resend verify validate analyze analyse \
-        ping call hit
+        do take create generate dump copy move upload download fetch collect update scan stop shut scale migrate \
+        rerun resend verify validate analyze analyse ping call hit
         """)
     private static let systems = WordSet(
         """
         log logs cache caches database databases db postgres mysql redis s3 backup backups snapshot snapshots index \
         indexes indices partitions tmp temp temporary tokens webhook webhooks endpoint api server servers cluster \
-        instances docker cdn dns sitemap metrics queue queues artifacts
+        instances docker cdn dns sitemap metrics queue queues artifacts environment disk
         """)
     private static let data = WordSet(
         """
-        sessions rows records entries data files uploads images jobs payments charges orders carts accounts users \
-        subscriptions invoices emails messages events keys certificates locks connections counters quotas limits \
-        tables statistics stats analytics usage
+        session sessions rows records entries data files folder folders directory directories uploads images jobs \
+        payments charges orders carts accounts users subscriptions invoices emails messages events keys \
+        certificates locks connections counters quotas limits statistics stats analytics usage tickets branches
         """)
     private static let stale = WordSet("expired stale failed orphaned inactive idle unused unpaid abandoned old")
-    /// These show that a person does the task, or is its object.
-    private static let people = WordSet("my team admin vendor room meeting reminder fire fireplace burner")
 }

@@ -119,7 +119,8 @@ extension Interpreter {
         } else {
             // "on weeknights from 10pm to 2am" names whole nights, which "on weekdays" need not.
             let namesNights = fallsOnNextDay(0, of: nil, parts) && frame.days?.days.count ?? 7 < 7
-            guard frame.timeStep == nil && overflow.isEmpty || recurrence.days.isRange && !namesNights else {
+            let endsThatDay = overflow.isEmpty && frame.windows.allSatisfy { $0.to != nil }
+            guard endsThatDay || recurrence.days.isRange && !namesNights else {
                 throw .nightOfTwoDays
             }
             notes.append("the hours after midnight are assumed to be those of the named days, as in cron")

@@ -43,7 +43,10 @@ extension Interpreter {
         var rest = frame
         rest.months = nil
         guard !rest.hasDay, !frame.exceptions.contains(where: \.isOfDays) else { return false }
-        return frame.months != nil ? isLong : frame.period != nil && step.seconds > 3600
+        // "drink water every 2 hours starting at 9am" can begin anew each morning.
+        let isDaytime = utterance.isOfPeople && (6..<12).contains(frame.start?.clock?.hour ?? 0)
+        guard frame.period != nil, !isDaytime else { return isLong && (frame.period != nil || frame.months != nil) }
+        return step.seconds > 3600
     }
 
     /// Resolves am and pm in each window.
