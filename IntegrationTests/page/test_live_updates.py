@@ -54,6 +54,12 @@ class LiveUpdateTests(InBrowser):
         expect(page.locator("#alerts")).not_to_contain_text("fault")
         expect(page.locator("[data-tab=faults]")).to_have_text("Faults")
 
+    def test_a_fault_ends_with_its_time_under_a_running_clock(self):
+        self.world.call("PUT", "clock", {"mode": "real"})
+        page = self.live("#tab=faults")
+        self.world.call("PUT", "faults/status", {"for": "PT2S"})
+        expect(page.locator("#list h2").first).to_have_text("Used up")
+
     def test_a_redirect_is_named(self):
         app = self.enterContext(HTTPServer(("127.0.0.1", 0), Login))
         threading.Thread(target=app.serve_forever, daemon=True).start()
@@ -62,5 +68,5 @@ class LiveUpdateTests(InBrowser):
         self.world.call("PUT", "/api/v1/executors/456", {"webhookUrl": url, "modifiedBy": "me"}, KEY)
         self.advance()
         page = self.live("#open=delivery-2")
-        expect(page.locator("#list")).to_contain_text("200, redirected")
+        expect(page.locator("#list")).to_contain_text("Redirect, 200")
         expect(page.locator("#details")).to_contain_text(f"Redirected with 302 to {url}/login, as GET")

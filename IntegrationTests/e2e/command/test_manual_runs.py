@@ -70,8 +70,9 @@ def test_a_manual_run_outlasts_a_restart_and_a_state_document(tmp_path):
 @pytest.mark.parametrize("first", [["run", "1"], ["advance", "--next"]])
 def test_run_says_when_two_runs_share_an_instant(scheduler0_mock, cli, first):
     scheduler0_mock.call("POST", "jobs", DAILY)
-    notes = [cli(*command, "--url", scheduler0_mock.url).stderr for command in (first, ["run", "1"])]
-    assert ["same lastExecutionDateTime" in note for note in notes] == [False, True]
+    commands = [first, ["run", "1"], ["advance", "--next"], ["advance", "--next"]]
+    notes = [cli(*command, "--url", scheduler0_mock.url).stderr for command in commands]
+    assert ["same lastExecutionDateTime" in note for note in notes] == [False, True, True, False]
 
 
 @pytest.mark.parametrize("status, request_words", [(302, "GET without the body"), (307, "POST")])

@@ -15,7 +15,7 @@ enum Scheduler0Tables {
     static let manualRuns = """
         CREATE TABLE manual_runs (
             job_id INTEGER NOT NULL REFERENCES jobs(id) ON DELETE CASCADE, after_run INTEGER, run_at INTEGER NOT NULL,
-            state INTEGER
+            state INTEGER, shares_instant INTEGER NOT NULL
         );
         CREATE INDEX manual_runs_job ON manual_runs(job_id);
         """

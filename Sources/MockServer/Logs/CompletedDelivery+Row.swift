@@ -56,6 +56,7 @@ extension CompletedDelivery: LogRow {
         if delivery.fault?.end != nil { row["injected"] = true }
         if let hint { row["hint"] = .string(hint) }
         if let redirect { row["redirect"] = .string(redirect) }
+        if delivery.repeatsKey { row["repeatsKey"] = true }
         return row
     }
 

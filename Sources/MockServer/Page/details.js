@@ -126,6 +126,7 @@ const DETAILS = {
       }, i && other.attempt <= deliveries[i - 1].attempt ? `Sent again ${minuteText(Date.parse(other.at))}` : `Attempt ${other.attempt}`))) : "",
       facts(["Sent", `${fullText(Date.parse(row.at))} to ${row.url}`],
         ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${durationText(row.milliseconds)}`)],
+        ["Key", row.repeatsKey && h("span", { class: "odd" }, "The same lastExecutionDateTime as the run before, like a repeat")],
         ["Redirect", row.redirect && h("span", { class: "odd" }, capital(row.redirect))],
         ["Hint", capital(row.hint ?? "")], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request), ...message("Response", row.answer)];

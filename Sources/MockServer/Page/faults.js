@@ -5,6 +5,10 @@ const hits = fault => `Applied ${many(fault.applied, "time")}${fault.left != nul
 /** The catalogue is written for a page of text, too: what stands between backquotes is code. */
 const prose = text => (text ?? "").split("`").map((part, i) => i % 2 ? h("code", {}, part) : part);
 const canApply = fault => fault.left !== 0;
+// No event tells that the time of a fault is over.
+setInterval(() => {
+  if (online && state.clock?.mode !== "frozen" && state.faults.some(fault => fault.for && canApply(fault))) loadSoon("journal");
+}, 1000);
 const entryOf = name => state.catalog.find(fault => fault.name === name);
 
 function listFaults() {

@@ -89,7 +89,7 @@ function listDeliveries() {
     : state.jobs.some(job => job.last) ? "No webhook is logged. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
     : "Nothing was sent yet. Move the clock to the next run, and its webhook shows up here.");
   return deliveries.map((row, i) => line(`delivery-${row.id}`, ...stamp(row, deliveries[i - 1]), dot(row.outcome),
-    cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : `${row.reason ?? row.status}${row.redirect ? ", redirected" : ""}`, row.reason ? "bad" : row.redirect ? "odd" : ""),
+    cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : `${row.redirect ? "Redirect, " : ""}${row.reason ?? row.status}`, row.reason ? "bad" : row.redirect ? "odd" : ""),
     cell(durationText(row.milliseconds), "soft right"), cell(timeNote(row) || (row.attempt > 1 ? `Attempt ${row.attempt}` : ""), "soft"),
     h("span", { class: "cut soft" }, row.fault ? h("span", { class: "odd" }, `Fault ${row.fault}  `) : "", row.url)))
     .concat(older(deliveries, found?.total ?? (only ? totals.matching : totals.deliveries)));

@@ -55,7 +55,7 @@ struct AdvanceCommand: ParsableCommand {
         let table = RunTable(result: result)
         let stopped = Self.lines(stopped: result.response.stopped)
         client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
-        result.redirects.forEach(client.note)
+        result.remarks.forEach(client.note)
     }
 
     /// On a terminal, many jobs with the same reason share a line.

@@ -27,8 +27,8 @@ struct AdvanceResult {
     let continued: Int64
     /// The server's advice about the webhooks that failed during the advance.
     let hints: [String]
-    /// Names the redirects that the first 1,000 webhooks of the advance have followed.
-    let redirects: [String]
+    /// The remarks on the first 1,000 webhooks of the advance.
+    let remarks: [String]
     /// The runs that this advance skipped.
     let skipped: [Remote.Failure]
 
@@ -81,12 +81,12 @@ struct AdvanceResult {
         rows = (existing + deleted).filter { $0.runs > 0 }
         continued = Int64(unfinished.count)
         hints = RunCommand.hints(of: webhooks)
-        redirects = Self.redirects(in: try client.webhooks(matching: "since=\(lastDelivery)&limit=1000"))
+        remarks = Self.remarks(in: try client.webhooks(matching: "since=\(lastDelivery)&limit=1000"))
         skipped = failures.filter { $0.state == "skipped" }
     }
 
-    private static func redirects(in webhooks: [Remote.Webhook]) -> [String] {
-        let lines = webhooks.compactMap { webhook in webhook.redirect.map { "A webhook to \(webhook.url) was \($0)." } }
+    private static func remarks(in webhooks: [Remote.Webhook]) -> [String] {
+        let lines = webhooks.compactMap { webhook in webhook.remark.map { "A webhook to \(webhook.url) was \($0)." } }
         return PlainText.abridged(Set(lines).sorted(), to: 5)
     }
 

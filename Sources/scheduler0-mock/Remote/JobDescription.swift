@@ -111,7 +111,7 @@ struct JobDescription {
         let body = webhook.response?.body ?? .null
         let text = body.isNull ? "" : body.stringValue ?? body.text
         let page = Terminal.current == nil ? nil : BodyExcerpt.text(ofPage: text)
-        return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)", webhook.redirect]
+        return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)", webhook.remark]
             + PlainText.short(page ?? text, bodyCharacters).escapedLines
     }
 }

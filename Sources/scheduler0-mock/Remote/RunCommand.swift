@@ -40,7 +40,7 @@ struct RunCommand: ParsableCommand {
 
     static func lines(_ webhook: Remote.Webhook) -> [String] {
         let url = webhook.url
-        let suffix = webhook.faultSuffix + (webhook.redirect.map { ", \(Colour.yellow($0))" } ?? "")
+        let suffix = webhook.faultSuffix + (webhook.remark.map { ", \(Colour.yellow($0))" } ?? "")
         if webhook.isInjected, let name = webhook.fault { return ["Injected by fault \(name); not sent to \(url)"] }
         guard let status = webhook.status, let body = webhook.response?.body else {
             return ["No response from \(url)\(suffix)"]

@@ -27,7 +27,7 @@ enum TailLine {
         let attempt = webhook.attempt > 1 ? "attempt \(webhook.attempt)" : nil
         return [
             time(webhook.at), name, webhook.jobIDs.webhookSubject, webhook.url, result, attempt, fault(webhook.fault),
-            webhook.redirect.map { Colour.yellow($0) },
+            webhook.remark.map { Colour.yellow($0) },
         ]
     }
 

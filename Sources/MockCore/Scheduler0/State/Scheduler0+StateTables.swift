@@ -100,7 +100,7 @@ extension StateTable {
         name: "manualRuns", table: "manual_runs",
         columns: [
             id("jobId"), column("afterRun", .instant, .null), column("runAt", .instant),
-            column("state", .int(1...2), .null),
+            column("state", .int(1...2), .null), column("sharesInstant", .bool, .no),
         ], order: "job_id, after_run")
 
     private static let pulls = StateTable(

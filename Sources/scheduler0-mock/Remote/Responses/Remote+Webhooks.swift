@@ -20,6 +20,7 @@ extension Remote {
         let isInjected: Bool
         let hint: String?
         let redirect: String?
+        let repeatsKey: Bool
         let milliseconds: Double
         /// Only `GET deliveries/{id}` includes this.
         let response: WebhookResponse?
@@ -39,6 +40,7 @@ extension Remote {
             isInjected = try field.optional("injected") ?? false
             hint = try field.optional("hint")
             redirect = try field.optional("redirect")
+            repeatsKey = try field.optional("repeatsKey") ?? false
             milliseconds = try field.required("milliseconds")
             response = try field.optional("answer")
         }
@@ -46,6 +48,13 @@ extension Remote {
         var hasFailed: Bool { outcome != "success" }
         var duration: String { "\(JSON.double(milliseconds).text) ms" }
         var faultSuffix: String { fault.map { ", fault \($0)" } ?? "" }
+
+        /// Why the handler may not have done its work, even if the webhook has succeeded.
+        var remark: String? {
+            let key = repeatsKey ? "sent with the same lastExecutionDateTime as the run before, like a repeat" : nil
+            let parts = [key, redirect].compactMap(\.self)
+            return parts.isEmpty ? nil : parts.joined(separator: ", and ")
+        }
     }
 
     struct WebhookResponse: ResponseValue {

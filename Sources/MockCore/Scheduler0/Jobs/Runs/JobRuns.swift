@@ -246,13 +246,16 @@ final class JobRuns: JobSource {
             stored.webhookMethod = kept.webhookMethod
             stored.webhookSecret = kept.webhookSecret
         }
-        return WebhookCall(executor: stored, api: api).delivery(id: id, body: Payload.body(of: try runs.map(payload)))
+        let previous = try runs.map(ManualRuns(api: api, db: db).previous)
+        let body = Payload.body(of: try zip(runs, previous).map(payload))
+        var delivery = WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
+        delivery.repeatsKey = previous.contains(where: \.sharesInstant)
+        return delivery
     }
 
-    private func payload(of run: Run<Job>) throws -> JSON {
+    private func payload(of run: Run<Job>, after previous: ManualRuns.Previous) throws -> JSON {
         guard let job = try job(of: run) else { return .null }
         let hasFailed = rules.retriesAttempts && attempts.current(run)?.earlierAttempts ?? 0 > 0
-        let previous = try ManualRuns(api: api, db: db).previous(of: run)
         return Payload(quirks: api.quirks).single(
             job: job.json(api.quirks), lastRun: previous.at, as: previous.at.map(job.text(ofRun:)),
             lastOutcome: hasFailed ? .failure : previous.outcome)

@@ -5,28 +5,36 @@ import CivilTime
 /// The schedule knows only scheduled runs, because the next one is computed from them. A manual run is stored under
 /// the scheduled run that began before it, whose retries therefore keep their key.
 struct ManualRuns {
-    /// The outcome is nil while the run is under way.
-    typealias Previous = (at: Instant?, outcome: Outcome?)
+    struct Previous {
+        let at: Instant?
+        /// This is nil while the run is under way.
+        let outcome: Outcome?
+        /// Whether it had the instant of the run before it, so that the next run repeats its key.
+        var sharesInstant = false
+    }
 
     let api: Scheduler0
     let db: Database
 
     /// The run that a webhook of this one names as the previous.
     func previous(of run: Run<JobRuns.Job>) throws -> Previous {
-        guard isEnabled else { return (run.lastRun, run.lastOutcome) }
-        let scheduled = run.isManual ? try lastScheduledRun(of: run.jobID) : (run.lastRun, run.lastOutcome)
-        return try manualRun(of: run.jobID, after: scheduled.0) ?? scheduled
+        let finished = Previous(at: run.lastRun, outcome: run.lastOutcome)
+        guard isEnabled else { return finished }
+        let scheduled = run.isManual ? try lastScheduledRun(of: run.jobID) : finished
+        return try manualRun(of: run.jobID, after: scheduled.at) ?? scheduled
     }
 
     func begin(_ run: Run<JobRuns.Job>) throws {
         guard isEnabled else { return }
         let scheduled = try lastScheduledRun(of: run.jobID).at
+        let sharesInstant = try previous(of: run).at == run.runAt
         // Only a scheduled run that is under way still needs the row before it.
         try db.run(
             "DELETE FROM manual_runs WHERE job_id = ? AND (after_run IS ? OR after_run IS NOT ?)",
             [run.jobID, scheduled, run.lastRun])
         try db.run(
-            "INSERT INTO manual_runs (job_id, after_run, run_at) VALUES (?, ?, ?)", [run.jobID, scheduled, run.runAt])
+            "INSERT INTO manual_runs (job_id, after_run, run_at, shares_instant) VALUES (?, ?, ?, ?)",
+            [run.jobID, scheduled, run.runAt, sharesInstant])
     }
 
     func end(_ run: Run<JobRuns.Job>, _ outcome: Outcome) throws {
@@ -42,22 +50,25 @@ struct ManualRuns {
         let scheduled = try lastScheduledRun(of: job).at
         let previous = try manualRun(of: job, after: scheduled)?.at ?? scheduled
         guard previous == api.engine.clock.now else { return nil }
-        return "job \(job) has already run at this instant, so this webhook and the next one have the same "
+        return "job \(job) has already run at this instant, so this run and the next one have the same "
             + "lastExecutionDateTime. A handler that discards repeats takes only the first webhook with that key. "
-            + "To avoid that, advance the clock by a second before a manual run"
+            + "Next time, advance the clock by a second before a manual run"
     }
 
     private var isEnabled: Bool { !api.options.usesOldRule(.manualRunsAreNotPrevious) }
 
     private func lastScheduledRun(of job: Int64) throws -> Previous {
         let entry = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job)
-        guard let entry, entry.hasBegun else { return (entry?.lastRun, entry?.lastOutcome) }
-        return (entry.runAt, entry.failedAttempts > 0 ? .failure : nil)
+        guard let entry, entry.hasBegun else { return Previous(at: entry?.lastRun, outcome: entry?.lastOutcome) }
+        return Previous(at: entry.runAt, outcome: entry.failedAttempts > 0 ? .failure : nil)
     }
 
     private func manualRun(of job: Int64, after scheduled: Instant?) throws -> Previous? {
-        try db.first("SELECT run_at, state FROM manual_runs WHERE job_id = ? AND after_run IS ?", [job, scheduled]) {
-            ($0[0] as Instant, ($0[1] as Int64?).flatMap(Outcome.init(rawValue:)))
+        try db.first(
+            "SELECT run_at, state, shares_instant FROM manual_runs WHERE job_id = ? AND after_run IS ?",
+            [job, scheduled]
+        ) {
+            Previous(at: $0[0], outcome: ($0[1] as Int64?).flatMap(Outcome.init(rawValue:)), sharesInstant: $0[2])
         }
     }
 }
