@@ -44,6 +44,14 @@ enum ToleranceMutations {
             nth { json, number in if number == 2 { json.set("/data/tokens", 24) } }
         ).that(.fails("a new account has no tokens, and more when given")),
         Mutation(
+            "a total is too high at first", sees: "executions", of: ["getExecutionTotals"],
+            nth { json, number in if number < 8 { json.set("/data/scheduled", 500) } }
+        ).that(.fails("the totals count the successes and the plans of the log")),
+        Mutation(
+            "analytics come and go", sees: "executions", of: ["getExecutionAnalytics"],
+            nth { json, number in if number % 2 == 1 { json.set("/data/points/*/failed", 0) } }
+        ).that(.fails("analytics count the reported runs")),
+        Mutation(
             "an AI limit is wrong at first", sees: "features", of: ["getAIUsage"],
             nth { json, number in if number == 1 { json.set("/data/prompt/limit", 5) } }
         ).that(.fails("features 6 and 7 raise the AI limits")),

@@ -70,7 +70,7 @@ def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
 @pytest.mark.parametrize("only, extra, reason", [
     ("consistency", lambda writes, path: writes.count(f"PUT {path}"), "the server sets at an update"),
     slow("projects,consistency,isolation,side-effects", lambda *_: int(time.time()), "changes without a write"),
-    slow("side-effects", lambda writes, _: 9 - deleted_jobs(writes), "falls with each deleted row"),
+    slow("side-effects", lambda writes, _: 9 - deleted_jobs(writes), "may follow from other rows"),
 ])
 def test_a_custom_field_that_may_change_is_listed(contract, only, extra, reason):
     result = contract(only, extra)

@@ -163,6 +163,12 @@ def test_a_dump_that_cannot_be_read_stops_nothing(dump):
     assert result.returncode == 0 and "could not be read" in result.stdout and "waiting" not in result.stderr
 
 
+@pytest.mark.parametrize("status", [400, 409])
+def test_one_refusal_does_not_cancel_the_wait(status):
+    result, writes = against(lambda second: busy(second) if second else envelope(status, "no"), *CONTRACT)
+    assert (result.returncode, writes) == (2, [])
+
+
 @pytest.mark.parametrize("version, is_guarded", [(1, True), (2, False)], ids=["new node", "switched off"])
 def test_other_runs_do_not_wait(tmp_path, version, is_guarded):
     (tmp_path / "profile.json").write_text(json.dumps({"quirks": {"running-jobs-are-requeued": is_guarded}}))

@@ -5,8 +5,10 @@ import HTTPSyntax
 struct CounterWrites: Sendable {
     enum Kind: Sendable { case executions, prompts }
 
+    /// By the last segment of the path. `add` is that of an account's tokens.
     private static let kinds: [Substring: Kind] = [
         "executions": .executions, "execution-count": .executions, "prompt": .prompts, "schedule": .prompts,
+        "add": .prompts,
     ]
 
     private var times: [Kind: ContinuousClock.Instant] = [:]

@@ -53,7 +53,9 @@ struct RunEffects {
             if test.recorder.last?.json?["data"]?["jobs"]?[0]?["lastExecutionDate"]?.isYearOne == true {
                 throw test.skipped(because: "the server returns year 1 as the lastExecutionDate")
             }
-            if test.options.expects(quirk: "last-execution-unset"), rows.allSatisfy({ $0.lastExecutionDate == nil }) {
+            if test.options.expects(quirk: "last-execution-unset"), rows.allSatisfy({ $0.lastExecutionDate == nil }),
+                let id = rows.first?.id, try await test.unrecorded.client.getJob(id).lastExecutionDate == nil
+            {
                 throw test.skipped(because: "the server leaves the lastExecutionDate unset, as the real one does")
             }
             for job in rows {

@@ -14,6 +14,9 @@ struct QuietWait {
     /// A node that responds to nothing for this long has ended.
     private static let silenceLimit = Duration.seconds(20)
 
+    /// These statuses say that the server has no such dump, if they come twice.
+    private static let unsupported = [400, 406, 410, 415, 422, 501]
+
     /// A dump that may be readable at the next try.
     private struct Unavailable: Error {
         let path: String
@@ -119,7 +122,11 @@ struct QuietWait {
 
     /// Returns nil if the server clearly refuses the list, or has it in another form.
     private mutating func list(_ path: String) async throws(Unavailable) -> [JSON]? {
-        let response = try await pacedResponse(path)
+        var response = try await pacedResponse(path)
+        if Self.unsupported.contains(response.status), !unreadablePaths.contains(path) {
+            try? await Task.sleep(for: .seconds(1))
+            response = try await pacedResponse(path)
+        }
         now = response.header("Date").flatMap(RetryAfter.instant(httpDate:)) ?? recorder.wall()
         if [401, 403, 404, 405].contains(response.status) { return nil }
         if response.status < 400 {
@@ -127,7 +134,7 @@ struct QuietWait {
             return response.json?["data"].flatMap { $0.isNull ? [] : $0.arrayValue }
         }
         // A dump that has never worked is unsupported, or at the limit broken, unless its status says to try again.
-        let isRefusal = response.status == 501 || response.status < 500 && ![408, 425].contains(response.status)
+        let isRefusal = Self.unsupported.contains(response.status)
         guard isOverdue || isRefusal, !readablePaths.contains(path), ![429, 502, 503, 504].contains(response.status)
         else {
             throw Unavailable(path: path, status: response.status)

@@ -132,10 +132,12 @@ enum ConsistencyScenario {
             let response = try await test.raw("PUT", path, .object(kind.update))
             // ``Ownership`` reports a response with the wrong ID.
             guard try test.expect(response, status: 200).data["id"]?.intValue == id else { return }
-            // The row's own scenario reports a field that was sent and not stored, unless a quirk excuses it there.
+            // A field that was sent and not stored is a known deviation, or a finding of the row's own scenario.
             let isQuirk = kind.name == "Project" && test.options.expects(quirk: "projects-lose-authors")
-            let isReported = test.options.selects(kind.collection) && !isQuirk
-            let lost = kind.update.keys.filter { isReported && result.after.field($0).isNull }
+            let isKnown = isQuirk || test.options.selects(kind.collection)
+            let lost = kind.update.keys.filter {
+                isKnown && result.after.field($0).isUnset && result.response.data[$0] == kind.update[$0]
+            }
             // The first update's response is compared, because it must not be the row as it was before.
             try await test.compare(
                 result.response.data, result.after, at: path, "the response to be the updated row",

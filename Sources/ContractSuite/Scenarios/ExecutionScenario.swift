@@ -180,12 +180,15 @@ enum ExecutionScenario {
             let row = try test.require(
                 try await client.listExecutions(.init(limit: 1, jobID: job)).items.first, "a row")
             let text = try test.require(row.dateCreated?.instant?.rfc3339(), "dateCreated")
-            let result = try await test.counter {
+            let read = {
                 try await client.getExecutionAnalytics(
                     startDate: String(text.prefix(10)), startTime: String(text.dropFirst(11).prefix(5)))
-            } until: {
+            }
+            var result = try await test.counter(read) {
                 !test.maySpendExecutions || $0.points.contains { $0.failed > 0 }
             }
+            // What has come late must stay.
+            if test.hasLaggingCounter { result = try await read() }
             try test.expectEqual(result.accountID, test.home.account, "the account")
             let stamps = result.points.map { "\($0.date)T\($0.time)Z" }
             try test.expectEqual(stamps, stamps.sorted(), "points in ascending order:")

@@ -124,12 +124,13 @@ enum LocalExecutorScenario {
             try await Set(client.pullLocalExecutorJobs(fixture.executor).filter { $0.status != .inactive }.map(\.id))
         }
         let pulledBefore = try? await activeJobs(test.unrecorded.client)
+        if test.callers.ownsHome, test.mayLag(behind: .executions) {
+            try? await Counter.settle {
+                await (try? test.unrecorded.client.getExecutionTotals(), Counter.quotaIfCountable(test))
+            }
+        }
         let earlierQuota = await Counter.quotaIfCountable(test)
         try await test.check("reported runs appear in the log and its totals", "reportLocalExecutions") {
-            // The totals must show the reports of earlier scenarios.
-            if test.callers.ownsHome, test.mayLag(behind: .executions) {
-                try await Counter.settle { try await client.getExecutionTotals() }
-            }
             let before = try await client.getExecutionTotals()
             let rows = [
                 row(job, "a", .scheduled, next: "2026-01-01T09:00:00Z"),

@@ -9,6 +9,7 @@ enum PromptScenario {
     static let scenario = Scenario("prompts", "job configurations from sentences, and the classifier") {
         test async throws(Stop) in
         guard test.callers.ownsHome else { return test.skip("prompts are answered", because: SkipReason.noOwnAccount) }
+        try await freePrompts(test)
         try await answers(test)
         for (path, operation) in [("/ai/prompt", "createJobsFromPrompt"), ("/prompt", "createJobConfigurations")] {
             try await refusals(path, operation, test)
@@ -20,6 +21,24 @@ enum PromptScenario {
     static let sentence = "Remind me to send the report every day at 7am"
     static let question = "What is the capital of France?"
 
+    /// These come first, so that no answered prompt can be charged meanwhile.
+    private static func freePrompts(_ test: TestContext) async throws(Stop) {
+        if test.mayLag(behind: .prompts) {
+            try? await Counter.settle {
+                await (try? promptsUsed(test.unrecorded), try? tokensSpent(test.unrecorded, settles: false))
+            }
+        }
+        try await cost(0, "a prompt that is a question costs no token", test) {
+            try await test.refused(422) { () throws(Scheduler0Error) in
+                try await test.client.createJobsFromPrompt(PromptRequest(prompt: question))
+            }
+        }
+        // The status of a blank prompt has a check of its own.
+        try await cost(0, "a blank prompt costs no token", test) {
+            _ = try await test.raw("POST", "/ai/prompt", ["prompt": " "])
+        }
+    }
+
     private static func answers(_ test: TestContext) async throws(Stop) {
         let client = test.client
         let request = PromptRequest(
@@ -28,6 +47,7 @@ enum PromptScenario {
         let usage = try? await Counter(test, settles: test.mayLag(behind: .prompts)) {
             try await promptsUsed(test.unrecorded)
         }
+        let tokens = try? await tokensSpent(test.unrecorded, settles: false)
         let jobsBefore = try? await jobCount(test.unrecorded)
         let answered: Void? = try await test.check("a sentence becomes a job configuration", "createJobsFromPrompt") {
             let result = try await client.createJobsFromPrompt(request)
@@ -46,7 +66,9 @@ enum PromptScenario {
             guard answered != nil, let jobsBefore else { throw test.skipped(because: "needs an answered prompt") }
             try test.expectEqual(await jobCount(test), jobsBefore, "as many jobs as before:")
         }
-        try await test.check("the old path answers with the same jobs", "createJobConfigurations") {
+        let answeredAtOldPath: Void? = try await test.check(
+            "the old path answers with the same jobs", "createJobConfigurations"
+        ) {
             let answer = try await client.createJobConfigurations(request)
             try configuration(try test.require(answer.jobs.first, "a job configuration"), test)
             if case .configurations = answer {
@@ -56,7 +78,6 @@ enum PromptScenario {
                     "each element also a result of its own")
             }
         }
-        let earlier = try? await tokensSpent(test.unrecorded, settles: false)
         try await test.check("a prompt's cronExpression is a valid spec", "createJobs") {
             let job = try test.require(
                 try await client.createJobsFromPrompt(request).providers.first?.jobs.first, "a job configuration")
@@ -66,17 +87,10 @@ enum PromptScenario {
             let made = try await test.made(by: client, [create])
             try test.expectEqual(made.first?.spec, job.cronExpression, "spec")
         }
-        try await cost(1, "an answered prompt costs one token", test, afterOnePromptSince: earlier) {
+        try await cost(
+            1, "an answered prompt costs one token", test, after: tokens.map { ($0, answeredAtOldPath == nil ? 2 : 3) }
+        ) {
             _ = try await client.createJobsFromPrompt(request)
-        }
-        try await cost(0, "a prompt that is a question costs no token", test) {
-            try await test.refused(422) { () throws(Scheduler0Error) in
-                try await client.createJobsFromPrompt(PromptRequest(prompt: question))
-            }
-        }
-        // The status of a blank prompt has a check of its own.
-        try await cost(0, "a blank prompt costs no token", test) {
-            _ = try await test.raw("POST", "/ai/prompt", ["prompt": " "])
         }
     }
 
@@ -95,7 +109,7 @@ enum PromptScenario {
     }
 
     private static func cost(
-        _ tokens: Int64, _ title: String, _ test: TestContext, afterOnePromptSince earlier: Counter? = nil,
+        _ tokens: Int64, _ title: String, _ test: TestContext, after earlier: (counter: Counter, prompts: Int64)? = nil,
         _ send: () async throws -> Void
     ) async throws(Stop) {
         func mismatch(_ spent: Int64, of balance: Int64) -> Mismatch {
@@ -112,7 +126,7 @@ enum PromptScenario {
                     operationID: "getAccountTokens", exchange: test.recorder.last?.exchange,
                     expectation: mismatch(0, of: 0 &- counter.before).expectation),
                 in: Check(name: title, scenario: test.scenario, outcome: .failed))
-            if await earlier?.mayLag(behind: mayBeFree ? [0, 1] : [1]) ?? test.hasLaggingCounter {
+            if let earlier, await earlier.counter.mayLag(behind: [earlier.prompts] + (mayBeFree ? [0] : [])) {
                 counter = try await tokensSpent(test, settles: true)
             }
             try await send()

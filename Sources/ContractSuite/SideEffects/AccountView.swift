@@ -26,8 +26,8 @@ struct AccountView: Sendable {
         /// A field's name, `new` or `gone`.
         let aspect: String
         let description: String
-        /// For a custom number, its name and by how much it has fallen.
-        var customDecrease: (name: String, amount: Double)?
+        /// For a custom field, its ``Comparison/name`` and its values.
+        var custom: (name: String, old: JSON, new: JSON)?
     }
 
     /// For each part that could be read, its items by name, such as `job 7`.
@@ -157,14 +157,11 @@ struct AccountView: Sendable {
 extension AccountView.Change {
     /// Only numbers are quoted, because a string may be a secret.
     fileprivate init(_ item: String, _ field: String, from old: JSON?, to new: JSON?, by comparison: Comparison) {
-        let values: [JSON] = [old, new].map { $0?.isUnset == false ? $0 ?? 0 : 0 }
-        guard let before = values[0].doubleValue, let after = values[1].doubleValue else {
-            self.init(item: item, aspect: field, description: "\(field) of \(item) changed")
-            return
-        }
+        let (old, new) = (old ?? .null, new ?? .null)
+        let numbers = [old, new].map { $0.isUnset ? 0 : $0 }.filter { $0.doubleValue != nil }.map(\.text)
+        let change = numbers.count == 2 ? "went from \(numbers[0]) to \(numbers[1])" : "changed"
         self.init(
-            item: item, aspect: field,
-            description: "\(field) of \(item) went from \(values[0].text) to \(values[1].text)",
-            customDecrease: comparison.isCustom && after < before ? (comparison.name, before - after) : nil)
+            item: item, aspect: field, description: "\(field) of \(item) \(change)",
+            custom: comparison.isCustom ? (comparison.name, old, new) : nil)
     }
 }

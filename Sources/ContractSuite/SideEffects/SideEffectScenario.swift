@@ -146,9 +146,8 @@ struct SideEffectScenario: Sendable {
             }
             if before.isEmpty || view.isEmpty { throw test.skipped(because: SkipReason.unreadableAccount) }
             let excused = named.map(\.description) + unsteady
-            let removedRows = request.method == "PUT" ? 0 : named.count
             changes = try await view.changes(since: before) {
-                excused.contains($0.item) || isCount($0, ofAtMost: removedRows)
+                excused.contains($0.item) || mayFollow($0, from: request, naming: named)
             } read: {
                 var read = request.method == "GET" ? request : Request("listJobs", "GET", "/jobs")
                 read.isOfReader = request.isOfReader
@@ -164,10 +163,19 @@ struct SideEffectScenario: Sendable {
         return changes.map(\.item)
     }
 
-    /// Whether a custom number, such as a project's count of jobs, has only lost the rows that a request has removed.
-    private func isCount(_ change: AccountView.Change, ofAtMost removedRows: Int) -> Bool {
-        guard let (name, amount) = change.customDecrease, amount <= Double(removedRows) else { return false }
-        test.noteUnchecked(name, which: "falls with each deleted row")
+    /// Whether a custom field can be computed from the rows that a request has changed, like an account's count of
+    /// jobs or the name of a job's executor.
+    private func mayFollow(_ change: AccountView.Change, from request: Request, naming named: [RowID]) -> Bool {
+        guard let (name, old, new) = change.custom else { return false }
+        let difference = abs((new.doubleValue ?? 0) - (old.doubleValue ?? 0))
+        let isCount = request.method != "PUT" && difference > 0 && difference <= Double(named.count)
+        let related = [rows.project, rows.executor, rows.localExecutor, rows.job, rows.localJob]
+        let isJoined =
+            named.contains(where: related.contains)
+            && related.contains { $0.description == change.item && !test.isWritable(change.aspect, at: $0.path) }
+        let isWiped = new.isUnset && old.stringValue != nil
+        guard isCount || isJoined && !isWiped else { return false }
+        test.noteUnchecked(name, which: "may follow from other rows")
         return true
     }
 

@@ -29,7 +29,7 @@ extension TestContext {
         return computed
     }
 
-    private func isWritable(_ field: String, at path: String) -> Bool {
+    func isWritable(_ field: String, at path: String) -> Bool {
         let collection = "/" + path.dropFirst().prefix { $0 != "/" }
         return [document.operation("PUT", path), document.operation("POST", collection)].contains { operation in
             guard let schema = operation?.requestBody?.content.first?.schema else { return false }
@@ -40,13 +40,16 @@ extension TestContext {
 }
 
 extension JSON {
-    /// Whether this is the next revision number, a later date, or another hash of the same form.
+    /// Whether nothing of `old` is lost: this is a first value, a higher number, a later date, a longer list or a new hash.
     fileprivate func isLaterVersion(than old: JSON) -> Bool {
-        if let number = doubleValue { return number > old.doubleValue ?? 0 }
-        if let instant { return old.instant.map { instant > $0 } ?? true }
-        guard let text = stringValue, let former = old.stringValue, text.contains(where: \.isHexDigit) else {
-            return false
-        }
-        return text.filter { !$0.isHexDigit } == former.filter { !$0.isHexDigit }
+        if CallStack.isLow { return CallStack.extended { isLaterVersion(than: old) } }
+        if old.isUnset || self == old { return true }
+        if let fields = old.objectValue { return fields.allSatisfy { field($0.key).isLaterVersion(than: $0.value) } }
+        if let elements = old.arrayValue { return elements.allSatisfy { arrayValue?.contains($0) == true } }
+        if let number = doubleValue, let former = old.doubleValue { return number > former }
+        if let instant, let former = old.instant { return instant > former }
+        guard let text = stringValue, let former = old.stringValue, !text.isEmpty else { return false }
+        return text.count == former.count && text.count >= 12
+            || text.filter { !$0.isHexDigit } == former.filter { !$0.isHexDigit }
     }
 }
