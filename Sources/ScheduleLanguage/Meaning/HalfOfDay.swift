@@ -48,7 +48,7 @@ struct HalfOfDay {
         if isPersonal, hour < 6 { return assuming(clock.pm) }
         // Only the 24-hour clock is left to decide. It always has minutes.
         guard clock.reading == .asWritten else { throw .ambiguousHour(clock.hour) }
-        if hour > (isTechnical ? 5 : 3), utterance.isOfEvening { return assuming(clock.pm) }
+        if hour > (isTechnical ? 4 : 3), utterance.isOfEvening { return assuming(clock.pm) }
         let isClear = utterance.verb == .job || utterance.verb == .reminder && utterance.mentionsMorning
         return isClear && !utterance.mentionsEvening ? clock.am : assuming(clock.am)
     }

@@ -44,7 +44,7 @@ extension Interpreter {
         rest.months = nil
         guard !rest.hasDay, !frame.exceptions.contains(where: \.isOfDays) else { return false }
         // "drink water every 2 hours starting at 9am" can begin anew each morning.
-        let isDaytime = utterance.isOfPeople && (6..<12).contains(frame.start?.clock?.hour ?? 0)
+        let isDaytime = utterance.isOfPeople && (6..<14).contains(frame.start?.clock?.hour ?? 0)
         guard frame.period != nil, !isDaytime else { return isLong && (frame.period != nil || frame.months != nil) }
         return step.seconds > 3600
     }

@@ -86,7 +86,9 @@ struct AdvanceResult {
     }
 
     private static func remarks(in webhooks: [Remote.Webhook]) -> [String] {
-        let lines = webhooks.compactMap { webhook in webhook.remark.map { "A webhook to \(webhook.url) was \($0)." } }
+        let lines = webhooks.compactMap { webhook in
+            webhook.remark.map { "A webhook of \(webhook.jobIDs.webhookSubject) to \(webhook.url) was \($0)." }
+        }
         return PlainText.abridged(Set(lines).sorted(), to: 5)
     }
 
