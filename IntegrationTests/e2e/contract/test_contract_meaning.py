@@ -145,6 +145,19 @@ def test_a_lag_hides_no_side_effect():
     assert "tokens" in breaches(contract(adds_a_token, "side-effects"))[0]
 
 
+@pytest.mark.slow
+def test_a_lag_hides_no_charge_for_a_first_refusal():
+    def charges_once(request, url, memory):
+        if b"capital of France" in request.body:
+            memory.setdefault("asked", time.monotonic())
+        response = counts_late(request, url, memory)
+        if request.path.endswith("/tokens") and time.monotonic() > memory.get("asked", float("inf")) + 2:
+            return envelope(200, {**response.data, "tokens": max(0, response.data["tokens"] - 1)})
+        return response
+
+    assert "a question costs no token" in breaches(contract(charges_once, "prompts", "--fail-fast"))[0]
+
+
 def test_the_mocks_own_responses_are_the_same_byte_for_byte():
     paths = ["credentials", "projects", "executors", "jobs", "executions", "features", "ai/models", "ai/settings"]
 

@@ -9,7 +9,6 @@ enum PromptScenario {
     static let scenario = Scenario("prompts", "job configurations from sentences, and the classifier") {
         test async throws(Stop) in
         guard test.callers.ownsHome else { return test.skip("prompts are answered", because: SkipReason.noOwnAccount) }
-        try await freePrompts(test)
         try await answers(test)
         for (path, operation) in [("/ai/prompt", "createJobsFromPrompt"), ("/prompt", "createJobConfigurations")] {
             try await refusals(path, operation, test)
@@ -21,33 +20,16 @@ enum PromptScenario {
     static let sentence = "Remind me to send the report every day at 7am"
     static let question = "What is the capital of France?"
 
-    /// These come first, so that no answered prompt can be charged meanwhile.
-    private static func freePrompts(_ test: TestContext) async throws(Stop) {
-        if test.mayLag(behind: .prompts) {
-            try? await Counter.settle {
-                await (try? promptsUsed(test.unrecorded), try? tokensSpent(test.unrecorded, settles: false))
-            }
-        }
-        try await cost(0, "a prompt that is a question costs no token", test) {
-            try await test.refused(422) { () throws(Scheduler0Error) in
-                try await test.client.createJobsFromPrompt(PromptRequest(prompt: question))
-            }
-        }
-        // The status of a blank prompt has a check of its own.
-        try await cost(0, "a blank prompt costs no token", test) {
-            _ = try await test.raw("POST", "/ai/prompt", ["prompt": " "])
-        }
-    }
-
     private static func answers(_ test: TestContext) async throws(Stop) {
         let client = test.client
         let request = PromptRequest(
             prompt: sentence, purposes: ["reports"], recipients: ["me@example.com"], channels: ["email"],
             timezone: "Europe/Berlin")
-        let usage = try? await Counter(test, settles: test.mayLag(behind: .prompts)) {
-            try await promptsUsed(test.unrecorded)
+        if test.mayLag(behind: .prompts) {
+            try? await Counter.settle { await (try? promptsUsed(test.unrecorded), PromptCosts(test)) }
         }
-        let tokens = try? await tokensSpent(test.unrecorded, settles: false)
+        let usage = try? await Counter(test, settles: false) { try await promptsUsed(test.unrecorded) }
+        let costs = await PromptCosts(test)
         let jobsBefore = try? await jobCount(test.unrecorded)
         let answered: Void? = try await test.check("a sentence becomes a job configuration", "createJobsFromPrompt") {
             let result = try await client.createJobsFromPrompt(request)
@@ -87,10 +69,18 @@ enum PromptScenario {
             let made = try await test.made(by: client, [create])
             try test.expectEqual(made.first?.spec, job.cronExpression, "spec")
         }
-        try await cost(
-            1, "an answered prompt costs one token", test, after: tokens.map { ($0, answeredAtOldPath == nil ? 2 : 3) }
-        ) {
+        let count: Int64 = answeredAtOldPath == nil ? 2 : 3
+        try await costs.check("an answered prompt costs one token", cost: 1, afterPrompts: count) {
             _ = try await client.createJobsFromPrompt(request)
+        }
+        try await costs.check("a prompt that is a question costs no token", cost: 0, afterPrompts: count + 1) {
+            try await test.refused(422) { () throws(Scheduler0Error) in
+                try await client.createJobsFromPrompt(PromptRequest(prompt: question))
+            }
+        }
+        // The status of a blank prompt has a check of its own.
+        try await costs.check("a blank prompt costs no token", cost: 0, afterPrompts: count + 1) {
+            _ = try await test.raw("POST", "/ai/prompt", ["prompt": " "])
         }
     }
 
@@ -100,39 +90,6 @@ enum PromptScenario {
 
     private static func jobCount(_ test: TestContext) async throws -> Int64 {
         try await test.client.listJobs(.init(limit: 1)).total
-    }
-
-    private static func tokensSpent(_ test: TestContext, settles: Bool?) async throws -> Counter {
-        try await Counter(test, settles: settles) {
-            try await 0 &- (test.callers.admin?.getAccountTokens(test.home.account).tokens ?? 0)
-        }
-    }
-
-    private static func cost(
-        _ tokens: Int64, _ title: String, _ test: TestContext, after earlier: (counter: Counter, prompts: Int64)? = nil,
-        _ send: () async throws -> Void
-    ) async throws(Stop) {
-        func mismatch(_ spent: Int64, of balance: Int64) -> Mismatch {
-            Mismatch(
-                expected: "a cost of \(tokens)", found: "\(spent)", about: .value("tokens"),
-                formerExpected: "tokens \(balance)")
-        }
-        try await test.check(title, "getAccountTokens") {
-            guard test.callers.admin != nil else { throw test.skipped(because: SkipReason.noAdmin) }
-            var counter = try await tokensSpent(test, settles: false)
-            // The real server charges nothing, and no wait would change that.
-            let mayBeFree = test.recorder.isExcused(
-                Finding(
-                    operationID: "getAccountTokens", exchange: test.recorder.last?.exchange,
-                    expectation: mismatch(0, of: 0 &- counter.before).expectation),
-                in: Check(name: title, scenario: test.scenario, outcome: .failed))
-            if let earlier, await earlier.counter.mayLag(behind: [earlier.prompts] + (mayBeFree ? [0] : [])) {
-                counter = try await tokensSpent(test, settles: true)
-            }
-            try await send()
-            let spent = try await counter.change(expecting: mayBeFree ? 0 : tokens)
-            if spent != tokens { throw mismatch(spent, of: 0 &- counter.before) }
-        }
     }
 
     private static func configuration(_ job: JobConfiguration, _ test: TestContext) throws {

@@ -173,7 +173,8 @@ struct SideEffectScenario: Sendable {
         let isJoined =
             named.contains(where: related.contains)
             && related.contains { $0.description == change.item && !test.isWritable(change.aspect, at: $0.path) }
-        let isWiped = new.isUnset && old.stringValue != nil
+        // A job and its executor can lose each other, but a project loses no text with either.
+        let isWiped = new.isUnset && old.stringValue != nil && change.item == rows.project.description
         guard isCount || isJoined && !isWiped else { return false }
         test.noteUnchecked(name, which: "may follow from other rows")
         return true

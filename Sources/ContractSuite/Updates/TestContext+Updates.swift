@@ -49,7 +49,7 @@ extension JSON {
         if let number = doubleValue, let former = old.doubleValue { return number > former }
         if let instant, let former = old.instant { return instant > former }
         guard let text = stringValue, let former = old.stringValue, !text.isEmpty else { return false }
-        return text.count == former.count && text.count >= 12
+        return text.count == former.count && text.count >= 16
             || text.filter { !$0.isHexDigit } == former.filter { !$0.isHexDigit }
     }
 }
