@@ -24,7 +24,7 @@ def contract(tmp_path):
     (tmp_path / "own.json").write_text(json.dumps(document))
 
     def check(only, extra=lambda *_: None, summary=lambda _: {}):
-        """Both functions get the successful writes so far, and `extra` also the project's path."""
+        """Both functions get the successful writes so far, and `extra` also the project."""
         writes = []
 
         def respond(request):
@@ -38,7 +38,7 @@ def contract(tmp_path):
                 return envelope(200, summary(writes))
             data = response.data
             for row in data.get("projects", [data]):
-                row["extra"] = extra(writes, f"/projects/{row['id']}")
+                row["extra"] = extra(writes, row)
             return envelope(response.status, data)
 
         with mock(no_admin=True) as url, gateway(respond) as front:
@@ -46,6 +46,10 @@ def contract(tmp_path):
             return run("contract", "--base-url", front.url, *OPERATOR, *options)
 
     return check
+
+
+def updates(writes, row):
+    return writes.count(f"PUT /projects/{row['id']}")
 
 
 def deleted_jobs(writes):
@@ -57,10 +61,13 @@ def slow(*values):
 
 
 @pytest.mark.parametrize("only, extra", [
-    ("consistency", lambda writes, path: "" if f"PUT {path}" in writes else "fast"),
-    slow("projects", lambda writes, path: "default" if f"PUT {path}" in writes else "fast"),
-    slow("consistency", lambda writes, path: {"age": int(time.time()), "kept": f"PUT {path}" not in writes}),
+    ("consistency", lambda writes, row: "" if updates(writes, row) else "fast"),
+    slow("projects", lambda writes, row: "default" if updates(writes, row) else "fast"),
+    slow("consistency", lambda writes, row: {"age": int(time.time()), "kept": not updates(writes, row)}),
     slow("side-effects", lambda writes, _: 0 if deleted_jobs(writes) else 9),
+    slow("side-effects", lambda writes, _: {"jobs": 0 if deleted_jobs(writes) else 9}),
+    slow("consistency", lambda writes, row: updates(writes, row) % 2 == 0),
+    slow("consistency", lambda writes, row: row["description"] if updates(writes, row) else "fast"),
 ])
 def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
     result = contract(only, extra)
@@ -68,9 +75,11 @@ def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
 
 
 @pytest.mark.parametrize("only, extra, reason", [
-    ("consistency", lambda writes, path: writes.count(f"PUT {path}"), "the server sets at an update"),
+    ("consistency", updates, "the server sets at an update"),
     slow("projects,consistency,isolation,side-effects", lambda *_: int(time.time()), "changes without a write"),
     slow("side-effects", lambda writes, _: 9 - deleted_jobs(writes), "may follow from other rows"),
+    slow("side-effects", lambda writes, _: {"jobs": 9 - deleted_jobs(writes)}, "may follow from other rows"),
+    slow("projects,consistency", lambda _, row: len(row["description"]), "the server sets at an update"),
 ])
 def test_a_custom_field_that_may_change_is_listed(contract, only, extra, reason):
     result = contract(only, extra)

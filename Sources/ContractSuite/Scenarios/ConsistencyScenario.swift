@@ -104,7 +104,8 @@ enum ConsistencyScenario {
         }
         guard let result else { return }
         try await test.check("\(operation) keeps the fields it does not name", operation) {
-            let computed = test.computedFields(at: path, from: result.before, to: result.after, mayBeDerived: false)
+            let computed = try await test.computedFields(
+                at: path, from: result.before, to: result.after, by: kind.update, mayBeDerived: false)
             try await test.compare(
                 result.after, result.before, at: path, "a partial update to keep the other fields",
                 result.response.source,

@@ -167,8 +167,7 @@ struct SideEffectScenario: Sendable {
     /// jobs or the name of a job's executor.
     private func mayFollow(_ change: AccountView.Change, from request: Request, naming named: [RowID]) -> Bool {
         guard let (name, old, new) = change.custom else { return false }
-        let difference = abs((new.doubleValue ?? 0) - (old.doubleValue ?? 0))
-        let isCount = request.method != "PUT" && difference > 0 && difference <= Double(named.count)
+        let isCount = request.method != "PUT" && new.differsOnlyInCounts(from: old, byAtMost: named.count)
         let related = [rows.project, rows.executor, rows.localExecutor, rows.job, rows.localJob]
         let isJoined =
             named.contains(where: related.contains)
@@ -196,5 +195,18 @@ struct SideEffectScenario: Sendable {
             narrower["delete\(row.kind) changes"] = ["\(row.collection): deleting one"]
         }
         return narrower.contains { title.hasPrefix($0.key) && $0.value.contains(where: baseline.lists) }
+    }
+}
+
+extension JSON {
+    fileprivate func differsOnlyInCounts(from old: JSON, byAtMost limit: Int) -> Bool {
+        if CallStack.isLow { return CallStack.extended { differsOnlyInCounts(from: old, byAtMost: limit) } }
+        if let fields = objectValue, let former = old.objectValue {
+            return (fields.keys + former.keys.filter { fields[$0] == .none }).allSatisfy {
+                field($0) == old.field($0) || field($0).differsOnlyInCounts(from: old.field($0), byAtMost: limit)
+            }
+        }
+        let difference = abs((doubleValue ?? 0) - (old.doubleValue ?? 0))
+        return difference > 0 && difference <= Double(limit)
     }
 }

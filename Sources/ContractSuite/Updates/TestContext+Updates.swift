@@ -18,15 +18,36 @@ extension TestContext {
     /// The custom fields that an update of their row has changed, and may change because no request can set them.
     ///
     /// - Parameter mayBeDerived: Whether they could follow from the updated field, as a next run does from a spec.
-    ///   Otherwise they may only record the update.
-    func computedFields(at path: String, from old: JSON, to new: JSON, mayBeDerived: Bool) -> [String] {
+    ///   Otherwise they must record the update, or be seen to follow it.
+    func computedFields(at path: String, from old: JSON, to new: JSON, by update: JSONObject, mayBeDerived: Bool)
+        async throws -> [String]
+    {
         let comparison = Comparison(path, self)
-        let computed = comparison.changedFields(from: old, to: new).filter { field in
-            comparison[field].isCustom && !isWritable(field, at: path)
-                && (mayBeDerived || new.field(field).isLaterVersion(than: old.field(field)))
+        let changed = comparison.changedFields(from: old, to: new).filter {
+            comparison[$0].isCustom && !isWritable($0, at: path)
         }
+        var computed = changed.filter { mayBeDerived || new.field($0).isLaterVersion(than: old.field($0)) }
+        let doubtful = changed.filter { !computed.contains($0) }
+        computed += try await restoredFields(among: doubtful, at: path, to: old, undoing: update)
         for field in computed { noteUnchecked(comparison[field].name, which: "the server sets at an update") }
         return computed
+    }
+
+    /// Undoes an update, which brings back a derived value but not a lost one.
+    private func restoredFields(among fields: [String], at path: String, to old: JSON, undoing update: JSONObject)
+        async throws -> [String]
+    {
+        let undo = JSONObject(update.map { ($0.key, old.field($0.key).isUnset ? $0.value : old.field($0.key)) })
+        var restored = fields
+        // A flag that every update flips would come back only the first time.
+        for _ in 1...2 where !restored.isEmpty {
+            let response = try await raw("PUT", path, .object(undo))
+            recorder.ignoreReturnedRow()
+            guard response.status == 200 else { return [] }
+            let row = try expect(await raw("GET", path), status: 200).data
+            restored = restored.filter { Comparison(path, self)[$0].agree(row[$0], old[$0]) }
+        }
+        return restored
     }
 
     func isWritable(_ field: String, at path: String) -> Bool {

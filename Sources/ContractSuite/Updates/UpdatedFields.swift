@@ -39,8 +39,9 @@ struct UpdatedFields {
             }
             guard let result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
-                let computed = test.computedFields(
-                    at: result.path, from: result.before, to: result.after, mayBeDerived: field != "modifiedBy")
+                let computed = try await test.computedFields(
+                    at: result.path, from: result.before, to: result.after, by: result.body,
+                    mayBeDerived: field != "modifiedBy")
                 try await test.compare(
                     result.after, result.before, at: result.path, "the other fields to stay", result.source,
                     except: result.changed + Self.traces + computed)
@@ -49,7 +50,7 @@ struct UpdatedFields {
     }
 
     private func update(_ field: String, _ schema: Schema, needsAuthor: Bool) async throws -> (
-        path: String, before: JSON, after: JSON, changed: [String], source: Recorder.Recorded?
+        path: String, body: JSONObject, before: JSON, after: JSON, changed: [String], source: Recorder.Recorded?
     ) {
         let path = try await row(field)
         let before = try test.expect(try await test.raw("GET", path), status: 200).data
@@ -77,7 +78,7 @@ struct UpdatedFields {
         {
             try test.expectEqual(stored, change.value, field)
         }
-        return (path, before, after, [field] + change.companions.keys, response.source)
+        return (path, body, before, after, [field] + change.companions.keys, response.source)
     }
 
     /// Finds a value for a field that only the user's document has.
