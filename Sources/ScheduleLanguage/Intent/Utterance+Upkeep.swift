@@ -8,6 +8,8 @@ extension Utterance {
             return false
         }
         if reader.isWord(verb, Self.machineVerbs) { return true }
+        // People keep these by hand: "update the mileage log".
+        if reader.word(verb) == "update", reader.isWord(noun, "log logs database entries") { return false }
         let (isSystem, isData) = (reader.isWord(noun, Self.systems), reader.isWord(noun, Self.data))
         let isStale = object.contains { reader.isWord($0, Self.stale) }
         // "the sessions table", "the S3 bucket"
@@ -21,7 +23,7 @@ extension Utterance {
 
     /// "with Maria", "on my phone", "from the garden"; not "from the database"
     private func suggestsPerson(_ index: Int) -> Bool {
-        if reader.isWord(index, "me us him her my with about off lunch dinner") { return true }
+        if reader.isWord(index, "me us him her my with about off lunch dinner paper") { return true }
         return reader.isWord(index, "from to on at in") && reader.word(index + 1) == "the" && !taken[index + 1]
             && !(index + 2...index + 3).contains(where: isTechnical)
     }
