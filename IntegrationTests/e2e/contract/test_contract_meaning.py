@@ -158,6 +158,16 @@ def test_a_lag_hides_no_charge_for_a_first_refusal():
     assert "a question costs no token" in breaches(contract(charges_once, "prompts", "--fail-fast"))[0]
 
 
+@pytest.mark.slow
+def test_a_lag_hides_no_usage_by_a_refused_prompt():
+    def counts_a_refusal(request, url, memory):
+        if b"Mars/Olympus" in request.body:
+            replace(request, body=request.body.replace(b"Mars/Olympus", b"Europe/Paris")).send(url)
+        return counts_late(request, url, memory)
+
+    assert "ai/usage" in breaches(contract(counts_a_refusal, "prompts", "--fail-fast"))[0]
+
+
 def test_the_mocks_own_responses_are_the_same_byte_for_byte():
     paths = ["credentials", "projects", "executors", "jobs", "executions", "features", "ai/models", "ai/settings"]
 

@@ -23,7 +23,7 @@ def contract(tmp_path):
     document["paths"]["/summary"] = {"get": {**summary, "operationId": "getSummary"}}
     (tmp_path / "own.json").write_text(json.dumps(document))
 
-    def check(only, extra=lambda *_: None, summary=lambda _: {}):
+    def check(only, extra=lambda *_: None, summary=lambda _: {}, profile=None):
         """Both functions get the successful writes so far, and `extra` also the project."""
         writes = []
 
@@ -41,8 +41,9 @@ def contract(tmp_path):
                 row["extra"] = extra(writes, row)
             return envelope(response.status, data)
 
-        with mock(no_admin=True) as url, gateway(respond) as front:
+        with mock(no_admin=True, profile=profile) as url, gateway(respond) as front:
             options = ["--only", only, "--openapi", tmp_path / "own.json", "--fail-fast"]
+            options += ["--profile", profile] if profile else []
             return run("contract", "--base-url", front.url, *OPERATOR, *options)
 
     return check
@@ -84,6 +85,12 @@ def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
 def test_a_custom_field_that_may_change_is_listed(contract, only, extra, reason):
     result = contract(only, extra)
     assert result.returncode == 0 and f"not checked: projects.extra, which {reason}" in result.stdout, result.stdout
+
+
+@pytest.mark.slow
+def test_a_known_deviation_covers_a_custom_copy_of_its_field(contract):
+    result = contract("consistency", lambda _, row: row.get("modifiedBy"), profile="server")
+    assert result.returncode == 0, result.stdout
 
 
 @pytest.mark.parametrize("leaks", [True, slow(False)])

@@ -139,11 +139,15 @@ enum ConsistencyScenario {
             let lost = kind.update.keys.filter {
                 isKnown && result.after.field($0).isUnset && result.response.data[$0] == kind.update[$0]
             }
+            let copies = (result.response.data.objectValue?.keys ?? []).filter { field in
+                Comparison(path, test)[field].isCustom
+                    && lost.contains { kind.update[$0] == result.response.data[field] }
+            }
             // The first update's response is compared, because it must not be the row as it was before.
             try await test.compare(
                 result.response.data, result.after, at: path, "the response to be the updated row",
                 result.response.source,
-                except: ["dateModified"] + lost + absent(from: result.after, butIn: result.response.data))
+                except: ["dateModified"] + lost + copies + absent(from: result.after, butIn: result.response.data))
         }
     }
 

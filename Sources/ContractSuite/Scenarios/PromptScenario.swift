@@ -100,6 +100,7 @@ enum PromptScenario {
 
     private static func refusals(_ path: String, _ operation: String, _ test: TestContext) async throws(Stop) {
         let long = String(repeating: "a", count: 37)
+        var refused = await RefusedPrompts(operation, in: test.home.account, test)
         for (title, body, word) in [
             ("no prompt", [:], "prompt"), ("a blank prompt", ["prompt": " "], "prompt"),
             ("161 characters", ["prompt": .string(String(repeating: "a", count: 161))], "160"),
@@ -109,13 +110,11 @@ enum PromptScenario {
             ("six channels", ["prompt": .string(sentence), "channels": ["a", "b", "c", "d", "e", "f"]], "channels"),
             ("an unknown timezone", ["prompt": .string(sentence), "timezone": "Mars/Olympus"], "Mars/Olympus"),
         ] as [(String, JSON, String)] {
-            try await test.checkRefusedPrompt("\(title) at \(path) is refused", operation, in: test.home.account) {
+            try await refused.check("\(title) at \(path) is refused") {
                 try test.expect(try await test.raw("POST", path, body), status: 400, word)
             }
         }
-        try await test.checkRefusedPrompt(
-            "a question at \(path) is refused, with the reason", operation, in: test.home.account
-        ) {
+        try await refused.check("a question at \(path) is refused, with the reason") {
             let answer = try await test.raw("POST", path, ["prompt": .string(question)])
             try test.expect(answer, status: 422)
             try test.expectEqual(
@@ -123,6 +122,7 @@ enum PromptScenario {
             let decision = answer.data["classification"]?["decision"]?.stringValue
             try test.expect(["reject", "clarify"].contains(decision), "reject or clarify", found: decision)
         }
+        try await refused.checkLateCost()
         try await test.check("a prompt that is a number at \(path) is refused", operation) {
             try test.expect(try await test.raw("POST", path, ["prompt": 7]), status: 422, "prompt")
         }

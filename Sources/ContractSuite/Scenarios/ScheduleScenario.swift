@@ -113,6 +113,7 @@ enum ScheduleScenario {
                     try await test.localExecutor(of: party.client)
                 })
         else { return }
+        var refused = await RefusedPrompts("scheduleFromPrompt", in: party.account, test)
         for (title, status, body, word) in [
             ("without createdBy", 400, ["prompt": .string(PromptScenario.sentence)], "createdBy"),
             ("without prompt", 400, ["createdBy": .string(test.author)], "prompt"),
@@ -126,8 +127,7 @@ enum ScheduleScenario {
             ),
             ("from a number", 422, ["prompt": 7, "createdBy": .string(test.author)], "prompt"),
         ] as [(String, Int, JSON, String)] {
-            try await test.checkRefusedPrompt("a schedule \(title) is refused", "scheduleFromPrompt", in: party.account)
-            {
+            try await refused.check("a schedule \(title) is refused") {
                 // The request names a valid executor, so that only the field under test is wrong.
                 var body = body.objectValue ?? [:]
                 body["executorId"] = .int(executor)
@@ -137,6 +137,7 @@ enum ScheduleScenario {
                 try test.expect(answer, status: status, word)
             }
         }
+        try await refused.checkLateCost()
         guard let poor = try await test.emptyAccount(for: .poor) else { return }
         try await test.check("without tokens nothing is scheduled", "scheduleFromPrompt") {
             _ = try await test.localExecutor(of: poor.client)
