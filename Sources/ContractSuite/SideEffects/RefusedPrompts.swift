@@ -48,7 +48,7 @@ struct RefusedPrompts {
     func checkLateCost() async throws(Stop) {
         guard let start else { return }
         let request = test.recorder.last
-        try await test.check("no cost of a refused \(operationID) shows late", operationID) {
+        try await test.check("a refused \(operationID) is not charged later", operationID) {
             try await test.report(settledCounters().changes(since: start), by: request)
         }
     }
