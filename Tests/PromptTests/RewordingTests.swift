@@ -42,6 +42,8 @@ import Testing
         let soon = "\((coming + 11) % 12 + 1)\(coming < 12 ? "am" : "pm")"
         let (low, high) = (min(first, last), max(first, last))
         let faces = ["\(first)", "\(first):00", "\(first) o'clock"]
+        // "tomorrow until 6:00" can be the end of the night, whereas "until 6" is the evening.
+        let ends = day == "tomorrow" && first <= 6 ? faces.filter { !$0.contains(":") } : faces
         let windows = [
             "from \(first) to \(last)", "from \(first):00 to \(last):00", "\(first):00-\(last):00",
             "from \(first)-\(last):00",
@@ -56,7 +58,7 @@ import Testing
             },
             windows.map { "\(step) \(day) \($0)\(half)" },
             faces.map { "\(step) \(day) starting at \($0)" },
-            faces.map { "\(step) \(day) until \($0)" },
+            ends.map { "\(step) \(day) until \($0)" },
             ["starting at \(soon)", "from \(soon)", "starting at \(soon) today", "starting today at \(soon)"].map {
                 "\(step) \($0)"
             },
