@@ -139,9 +139,9 @@ enum ConsistencyScenario {
             let lost = kind.update.keys.filter {
                 isKnown && result.after.field($0).isUnset && result.response.data[$0] == kind.update[$0]
             }
+            let comparison = Comparison(path, test)
             let copies = (result.response.data.objectValue?.keys ?? []).filter { field in
-                Comparison(path, test)[field].isCustom
-                    && lost.contains { kind.update[$0] == result.response.data[field] }
+                comparison[field].isCustom && lost.contains { kind.update[$0] == result.response.data[field] }
             }
             // The first update's response is compared, because it must not be the row as it was before.
             try await test.compare(

@@ -39,6 +39,10 @@ struct AccountView: Sendable {
         [.counters("/accounts/\(account)/ai/usage"), .counters("/accounts/\(account)/tokens")]
     }
 
+    static func letAICountersSettle(of account: Int64, _ test: TestContext) async throws {
+        try await Counter.settle { await AccountView(aiCounters(of: account), of: account, test) }
+    }
+
     init(_ parts: [Part], of account: Int64, _ test: TestContext) async {
         let reader = RowReader(recorder: test.recorder, account: String(account), timeout: test.options.timeout)
         self.account = account

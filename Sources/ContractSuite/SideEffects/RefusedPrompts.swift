@@ -54,8 +54,7 @@ struct RefusedPrompts {
     }
 
     private func settledCounters() async throws -> AccountView {
-        func read() async -> AccountView { await AccountView(AccountView.aiCounters(of: account), of: account, test) }
-        try await Counter.settle(reading: read)
-        return await read()
+        try await AccountView.letAICountersSettle(of: account, test)
+        return await AccountView(AccountView.aiCounters(of: account), of: account, test)
     }
 }

@@ -74,8 +74,7 @@ struct SideEffectScenario: Sendable {
         _ = try await quota?.change { $0 > 0 }
         // The AI counters may still lack what an earlier scenario did in this account.
         if !test.permissions.isMock || test.hasLaggingCounter {
-            let account = test.home.account
-            try await Counter.settle { await AccountView(AccountView.aiCounters(of: account), of: account, test) }
+            try await AccountView.letAICountersSettle(of: test.home.account, test)
         }
     }
 

@@ -45,7 +45,8 @@ extension TestContext {
             recorder.ignoreReturnedRow()
             guard response.status == 200 else { return [] }
             let row = try expect(await raw("GET", path), status: 200).data
-            restored = restored.filter { Comparison(path, self)[$0].agree(row[$0], old[$0]) }
+            let comparison = Comparison(path, self)
+            restored = restored.filter { comparison[$0].agree(row[$0], old[$0]) }
         }
         return restored
     }

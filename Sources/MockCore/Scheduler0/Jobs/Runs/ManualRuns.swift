@@ -27,7 +27,7 @@ struct ManualRuns {
     func begin(_ run: Run<JobRuns.Job>) throws {
         guard isEnabled else { return }
         let scheduled = try lastScheduledRun(of: run.jobID).at
-        let sharesInstant = try previous(of: run).at == run.runAt
+        let sharesInstant = try latestRun(of: run.jobID, since: scheduled) == run.runAt
         // Only a scheduled run that is under way still needs the row before it.
         try db.run(
             "DELETE FROM manual_runs WHERE job_id = ? AND (after_run IS ? OR after_run IS NOT ?)",
@@ -48,8 +48,7 @@ struct ManualRuns {
     func hint(job: Int64) throws -> String? {
         guard isEnabled else { return nil }
         let scheduled = try lastScheduledRun(of: job).at
-        let previous = try manualRun(of: job, after: scheduled)?.at ?? scheduled
-        guard previous == api.engine.clock.now else { return nil }
+        guard try latestRun(of: job, since: scheduled) == api.engine.clock.now else { return nil }
         return "job \(job) has already run at this instant, so this run and the next one have the same "
             + "lastExecutionDateTime. A handler that discards repeats takes only the first webhook with that key. "
             + "Next time, advance the clock by a second before a manual run"
@@ -61,6 +60,10 @@ struct ManualRuns {
         let entry = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job)
         guard let entry, entry.hasBegun else { return Previous(at: entry?.lastRun, outcome: entry?.lastOutcome) }
         return Previous(at: entry.runAt, outcome: entry.failedAttempts > 0 ? .failure : nil)
+    }
+
+    private func latestRun(of job: Int64, since scheduled: Instant?) throws -> Instant? {
+        try manualRun(of: job, after: scheduled)?.at ?? scheduled
     }
 
     private func manualRun(of job: Int64, after scheduled: Instant?) throws -> Previous? {
