@@ -17,7 +17,7 @@ import Testing
             let hour = Int.random(in: 0..<24, using: &generator)
             let now = midnight + .minutes(Int64(hour * 60 + 20))
             let task = try #require(Self.tasks.randomElement(using: &generator))
-            for wordings in Self.wordings(atHour: hour, using: &generator) {
+            for wordings in Self.wordings(atHour: hour, isJob: task.hasPrefix("Run"), using: &generator) {
                 let runs = wordings.compactMap { wording -> [Instant]? in
                     let answer = schedule(ScheduleRequest(prompt: "\(task) \(wording)", now: now))
                     return if case .jobs(let jobs) = answer { Judge.runs(of: jobs, after: now, limit: 30) } else { nil }
@@ -30,7 +30,7 @@ import Testing
         #expect(compared > groups / 2, "a grammar that always asks must not pass")
     }
 
-    private static func wordings(atHour now: Int, using generator: inout SeededGenerator) -> [[String]] {
+    private static func wordings(atHour now: Int, isJob: Bool, using generator: inout SeededGenerator) -> [[String]] {
         func pick(_ words: String...) -> String { words[Int.random(in: words.indices, using: &generator)] }
         func hour(_ range: ClosedRange<Int>) -> Int { .random(in: range, using: &generator) }
         let (first, last, evening, night) = (hour(1...12), hour(1...12), hour(7...11), hour(1...4))
@@ -43,7 +43,8 @@ import Testing
         let (low, high) = (min(first, last), max(first, last))
         let faces = ["\(first)", "\(first):00", "\(first) o'clock"]
         // "tomorrow until 6:00" can be the end of the night, whereas "until 6" is the evening.
-        let ends = day == "tomorrow" && first <= 6 ? faces.filter { !$0.contains(":") } : faces
+        let endsNight = day == "tomorrow" && (isJob ? first <= 6 : first == 6)
+        let ends = endsNight ? faces.filter { !$0.contains(":") } : faces
         let windows = [
             "from \(first) to \(last)", "from \(first):00 to \(last):00", "\(first):00-\(last):00",
             "from \(first)-\(last):00",
