@@ -37,7 +37,7 @@ package struct Recording: Sendable {
         var body: [UInt8]
     }
 
-    /// Counts the releases that write recordings, from 0. Raise it once after each release.
+    /// Raise it once for each release that changes a recorded response, a webhook or a prompt's result.
     package static let revision = 10
 
     /// The revision of the program that made the recording.

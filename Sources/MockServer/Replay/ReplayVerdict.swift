@@ -75,6 +75,8 @@ package struct ReplayVerdict: Sendable {
         guard !action.loadsSeed else { return nil }
         for difference in BodyComparison.differences(recorded: recorded, replayed: replayed) {
             if action.listsJobs, difference.path.dropFirst(2) == ["label"] { continue }
+            // A recording has a webhook's final response, but not the redirects that led to it.
+            if action.resendsWebhook, difference.path == ["redirect"] { continue }
             guard isOlder, let reason = reason(for: difference, index) else { return difference.description }
             note(index, difference.description, reason, field: difference.path.last { Int($0) == nil })
         }
@@ -128,5 +130,12 @@ package struct ReplayVerdict: Sendable {
 
     private func place(_ index: Int) -> String {
         "step \(index + 1) (\(steps[index].action.title), at \(steps[index].at))"
+    }
+}
+
+extension Recording.Action {
+    fileprivate var resendsWebhook: Bool {
+        guard case .request(.control, let call) = self else { return false }
+        return call.method == "POST" && call.path.hasPrefix("/deliveries/") && call.path.hasSuffix("/send")
     }
 }

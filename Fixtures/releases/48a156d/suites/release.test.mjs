@@ -1,0 +1,13 @@
+// A user's tests, written for the Node package 0.9.1. Never edit this file.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { newWorld } from "scheduler0-mock";
+
+test("a week", async (t) => {
+  const world = await newWorld(t);
+  await world.call("POST", "jobs", { spec: "0 0 9 * * *", startDate: "2026-01-01T09:00:00Z" });
+  for (const _ of [1, 2]) await world.call("POST", "jobs/1/run");
+  assert.equal((await world.advance("7d")).succeeded, 7);
+  const { deliveries } = await world.call("GET", "deliveries");
+  assert.deepEqual(deliveries.filter((row) => row.repeatsKey).map((row) => row.id), [3]);
+});
