@@ -8,6 +8,9 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 
+from scheduler0_mock import Server
+from scheduler0_mock.plugin.run_world import _OF_JOBS
+
 INI = "[pytest]\nscheduler0_mock_environment = true\n"
 SHOP = """
 import os, requests
@@ -320,3 +323,42 @@ def test_scoped_jobs_end_with_their_fixture_and_a_failure_names_the_option(pytes
     result.assert_outcomes(passed=1, failed=3)
     assert "set scheduler0_mock_scoped_jobs = true" in result.stdout.str()
     pytester.runpytest_subprocess("-o", "scheduler0_mock_scoped_jobs=true").assert_outcomes(passed=4)
+
+
+@pytest.mark.parametrize("profile", ["documented", "server"])
+def test_a_scoped_job_leaves_no_row_behind(pytester, profile):
+    pytester.makepyfile(test_1="""
+import os, pytest, requests, shop
+
+ADMIN = os.environ["SCHEDULER0_BASE_URL"] + "/__admin"
+JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "shop", "spec": "0 0 9 * * *",
+       "startDate": "2026-01-01T09:00:00Z", "endDate": "2026-01-01T12:00:00Z"}
+
+@pytest.fixture(scope="module")
+def jobs():
+    shop.post("/jobs", [JOB, {**JOB, "retryMax": 3}])
+    requests.post(ADMIN + "/jobs/1/run").raise_for_status()
+    requests.put(ADMIN + "/sinks/quickstart", json={"answers": [{"status": 200}, {"status": 500}]}).raise_for_status()
+    requests.post(ADMIN + "/clock/advance", json={"to": "2026-01-01T09:00:00Z"}).raise_for_status()
+
+def test_with_the_jobs(jobs):
+    state = requests.get(ADMIN + "/state").json()
+    assert state["manualRuns"] and (state["attempts"] or "job-end" in str(state["timers"]))
+""", test_2="""
+def test_without_them(scheduler0_mock):
+    state = scheduler0_mock.state()
+    assert state["jobs"] == state["manualRuns"] == state["attempts"] == [] and "job-end" not in str(state["timers"])
+""")
+    options = ["-o", "scheduler0_mock_scoped_jobs=true", "--scheduler0-mock-profile", profile]
+    pytester.runpytest_subprocess(*options).assert_outcomes(passed=2)
+
+
+def test_scoped_jobs_know_every_list_of_an_exported_state():
+    """If the rows of a new list belong to jobs, `RunWorld.remove_jobs` must remove them. Otherwise name it here."""
+    without_jobs = """
+        faults nodes accounts accountFeatures aiSettings aiCredits creditLedger credentials projects executors leases
+        pulls outcomes asyncTasks promptRequests flaskFunctions sinks sinkRequests
+    """.split()
+    with Server() as server:
+        lists = {name for name, value in server.world().state().items() if isinstance(value, list)}
+    assert lists == {*_OF_JOBS, "schedules", "timers", *without_jobs}

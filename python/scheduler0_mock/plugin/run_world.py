@@ -7,7 +7,10 @@ from ..errors import MockError
 from ..world import World, start_call
 
 #: The lists in an exported state whose rows belong to a job, each with the field that holds the job's ID.
-_OF_JOBS = {"jobs": "id", "executions": "jobId", "quotaStops": "jobId", "flaskJobs": "id", "flaskCalls": "jobId"}
+_OF_JOBS = {
+    "jobs": "id", "attempts": "id", "executions": "jobId", "quotaStops": "jobId", "manualRuns": "jobId",
+    "flaskJobs": "id", "flaskCalls": "jobId",
+}
 
 #: A Scheduler0 job has a number, and a Flask-APScheduler job a string.
 JobID = Union[int, str]
@@ -69,6 +72,9 @@ class RunWorld:
         numbers = {job["number"] for job in state.get("flaskJobs", []) if job["id"] in ids}
         state["schedules"] = [
             row for row in state.get("schedules", []) if row["jobId"] not in (numbers if row.get("source") else ids)
+        ]
+        state["timers"] = [
+            row for row in state.get("timers", []) if row["name"] != "job-end" or row["subject"] not in ids
         ]
         for name, field in _OF_JOBS.items():
             state[name] = [row for row in state.get(name, []) if row[field] not in ids]
