@@ -15,6 +15,7 @@ import peers
 import prompts
 import proxy
 import record
+import redirects
 import run
 import search
 import sweep
@@ -41,6 +42,7 @@ BENCHMARKS = [
     Benchmark("prompts", prompts.measure),
     Benchmark("proxy", proxy.measure),
     Benchmark("search", search.measure),
+    Benchmark("redirects", redirects.measure),
     Benchmark("many-worlds", run.measure_many_worlds),
     Benchmark("log-memory", record.measure_memory),
     Benchmark("idle", firing.measure_idle_server),

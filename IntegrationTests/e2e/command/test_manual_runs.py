@@ -1,21 +1,14 @@
-"""The key of a manual run's webhook, and what the terminal says of redirects and long responses."""
+"""The key of a manual run's webhook, and what the commands and a failure report say of it."""
 
 import json
+import re
 
 import pytest
-from support.calls import executor
-from support.ports import reserved_port
-from support.receivers import receiver
-from support.terminal import on_terminal
+from support.raw_world import RawWorld
 
 from scheduler0_mock import Server
 
 DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
-PAGE = (
-    "<!DOCTYPE html>\n<html><head><title>KeyError\n at /due</title><style>" + "td { top: 0 }\n" * 99
-    + "</style><script>if (a < b) hide()</script></head><body><pre>&#x27;plan&#x27;\x1b[2J</pre>"
-    + "<p>a setting</p>\n" * 999 + "the end"
-)
 each_profile = pytest.mark.parametrize("profile", ["documented", "server"])
 
 
@@ -75,42 +68,38 @@ def test_run_says_when_two_runs_share_an_instant(scheduler0_mock, cli, first):
     assert ["same lastExecutionDateTime" in note for note in notes] == [False, True, True, False]
 
 
-@pytest.mark.parametrize("status, request_words", [(302, "GET without the body"), (307, "POST")])
-def test_each_command_names_a_redirect(scheduler0_mock, cli, status, request_words):
-    def respond(request):
-        request.reply(status if request.path == "/due" else 200, headers={"Location": "/login?token=hush-hush-hush"})
+@pytest.mark.parametrize("steps, fault, repeats", [
+    ("advance run advance", None, ["2026-01-02T09:00:00Z"]),
+    ("advance run advance resend", "webhook-twice", ["2026-01-02T09:00:00Z"]),
+    ("advance run run", None, ["2026-01-01T09:00:00Z"]),
+    ("advance second run advance resend", "webhook-twice", []),
+    ("run advance fail advance second", None, []),
+    ("advance run fail advance second", None, ["2026-01-02T09:00:00Z"]),
+])
+def test_a_failure_report_names_a_key_that_a_manual_run_has_repeated(scheduler0_mock, steps, fault, repeats):
+    world = scheduler0_mock
+    world.call("POST", "jobs", {**DAILY, "retryMax": 2})
+    if fault:
+        world.fault(fault)
+    actions = {
+        "advance": lambda: world.advance(next=1), "second": lambda: world.advance(seconds=1),
+        "run": lambda: world.run(1), "fail": lambda: world.sink("quickstart").answer(500, 200),
+        "resend": lambda: world.call("POST", f"deliveries/{world.deliveries()[-1].id}/send"),
+    }
+    for step in steps.split():
+        actions[step]()
+    report = world.call("GET", "test/summary")["text"]
+    assert re.findall(r"(\S+) job 1: lastExecutionDateTime 2026-01-01T09:00:00Z", report) == repeats
+    assert ("by a second before a manual run" in report) == ("manual" in report) == bool(repeats)
 
-    with receiver(respond) as app:
-        scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, f"{app.url}/due")})
-        for command in ("run 1", "resend 1", "jobs 1", "advance 1d"):
-            result = cli(*command.split(), "--url", scheduler0_mock.url)
-            output = result.stdout + result.stderr
-            assert result.returncode == 0 and "hush-hush" not in output
-            assert f"redirected with {status} to {app.url}/login?" in output and f", as {request_words}" in output
 
-
-def test_a_redirect_is_named_when_its_target_does_not_respond(scheduler0_mock, cli):
-    with reserved_port() as port:
-        target = f"http://127.0.0.1:{port}/due"
-        with receiver(lambda request: request.reply(301, headers={"Location": target})) as app:
-            scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
-            result = cli("run", "1", "--url", scheduler0_mock.url)
-    assert result.returncode == 1 and f"redirected with 301 to {target}" in result.stdout
-
-
-@pytest.mark.parametrize("body, start", [
-    (PAGE, "KeyError at /due\n'plan'\\u{1b}[2J a setting"),
-    ("Traceback\n" + "  a frame\n" * 500 + "the end", "Traceback\n  a frame"),
-    ("one line " * 2000 + "the end", "one line one line"),
-    (json.dumps({"errors": [*range(500), "the end"]}), '"errors"'),
-], ids=["page", "lines", "line", "json"])
-def test_only_a_terminal_gets_a_long_response_shortened(scheduler0_mock, cli, program, body, start):
-    with receiver(lambda request: request.reply(500, body.encode())) as app:
-        scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
-        for name in ("run", "resend"):
-            command = [name, "1", "--url", scheduler0_mock.url]
-            lines = on_terminal([program, *command], 80)
-            text = "\n".join(lines)
-            assert len(lines) <= 24 and start in text and "--json" in text and "the end" not in text
-            assert "the end" in cli(*command).stdout
-            assert "the end" in "".join(on_terminal([program, *command, "--json"], 80))
+def test_a_failure_report_blames_only_the_manually_run_job_of_an_aggregated_webhook(scheduler0_mock):
+    world = scheduler0_mock
+    RawWorld(world.url).api("PUT", "executors/456", {"payloadAggregation": True, "modifiedBy": "me"})
+    for _ in range(2):
+        world.call("POST", "jobs", DAILY)
+    world.advance(days=0.375)
+    world.run(2)
+    world.advance(days=1)
+    assert world.deliveries()[-1].job_ids == [1, 2]
+    assert re.findall(r"job (.*): lastExecutionDateTime", world.call("GET", "test/summary")["text"]) == ["2"]

@@ -37,6 +37,22 @@ struct Delivered: Sendable {
     /// The part of the body that arrived within the limits on time and size.
     var body: [UInt8] = []
     var redirects: [Redirect] = []
+    /// Says where the outcome came from, if that is not the webhook's own URL. It is stored because masking it searches
+    /// both bodies for secrets.
+    var redirectNote: String?
+
+    mutating func setRedirects(_ redirects: [Redirect], of delivery: Delivery) {
+        self.redirects = redirects
+        redirectNote = redirects.last.map { last in
+            let url = mask(with: delivery).masked(SecretMask.masked(url: last.url))
+            let loss = redirects.contains { $0.status < 307 } ? " without the body" : ""
+            return "redirected with \(last.status) to \(url), as \(last.method)\(loss)"
+        }
+    }
+
+    func mask(with delivery: Delivery) -> ExchangeMask {
+        ExchangeMask(url: delivery.url, headers: delivery.headers + headers, bodies: [delivery.body, body])
+    }
 }
 
 /// A redirect's status, and the request that followed it.

@@ -32,11 +32,14 @@ struct HTTPDeliveryClient: Sendable {
 
     func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
         var redirects: [Redirect] = []
+        var delivered: Delivered
         do {
-            return try await follow(delivery, within: timeout?.duration ?? Self.longestWait, &redirects)
+            delivered = try await follow(delivery, within: timeout?.duration ?? Self.longestWait, &redirects)
         } catch {
-            return Delivered(outcome: Self.outcome(of: error), redirects: redirects)
+            delivered = Delivered(outcome: Self.outcome(of: error))
         }
+        delivered.setRedirects(redirects, of: delivery)
+        return delivered
     }
 
     private static func outcome(of error: any Error) -> DeliveryOutcome {
@@ -78,7 +81,7 @@ struct HTTPDeliveryClient: Sendable {
             guard let next = try request.following(status: answer.status, location: answer.header("Location")) else {
                 return Delivered(
                     outcome: .answered(status: answer.status), headers: answer.headers,
-                    body: Self.readableBody(of: answer), redirects: redirects)
+                    body: Self.readableBody(of: answer))
             }
             let host = URLParts(next.url).address
             if delivery.allowsRedirect?(host) == false { throw DeliveryRequest.RequestError.withheld(host: host) }

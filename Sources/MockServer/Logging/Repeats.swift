@@ -6,11 +6,14 @@ final class Repeats: Sendable {
     private let counts = Mutex<[String: Int]>([:])
 
     /// Counts `times` occurrences. Returns the line to log, or nil if it is suppressed.
-    func line(_ text: String, times: Int = 1) -> String? {
+    ///
+    /// - Parameter key: Lines with the same key count as one. By default it is the text.
+    func line(_ text: String, key: String? = nil, times: Int = 1) -> String? {
+        let key = key ?? text
         let count = counts.withLock { counts in
-            if counts.count >= Self.maximumLines, counts[text] == nil { counts = [:] }
-            counts[text, default: 0] += times
-            return counts[text] ?? 1
+            if counts.count >= Self.maximumLines, counts[key] == nil { counts = [:] }
+            counts[key, default: 0] += times
+            return counts[key] ?? 1
         }
         if count == 1 { return text }
         let isFirst = count == times

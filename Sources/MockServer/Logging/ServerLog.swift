@@ -46,12 +46,14 @@ struct ServerLog: WorldObserver {
         let delivery = completed.delivery
         let outcome = completed.delivered.outcome
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
-        let redirect = completed.redirect.map { " (\($0))" } ?? ""
-        let line = "webhook \(delivery.method) \(SecretMask.masked(url: delivery.url)): \(outcome)\(fault)\(redirect)"
+        let result = "webhook \(delivery.method) \(completed.maskedURL): \(outcome)\(fault)"
+        let line = result + (completed.delivered.redirectNote.map { " (\($0))" } ?? "")
+        // A login page's URL can be new each time.
+        let key = result + (completed.delivered.redirects.isEmpty ? "" : " (redirected)")
         let metadata = metadata(jobs: delivery.cause.jobs)
         if outcome.succeeded || delivery.isForContractSuite {
             logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)
-        } else if let line = repeats.line(line) {
+        } else if let line = repeats.line(line, key: key) {
             logger.warning("\(line)", metadata: metadata)
         }
     }

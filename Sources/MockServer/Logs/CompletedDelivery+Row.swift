@@ -7,7 +7,7 @@ import WireJSON
 extension CompletedDelivery: LogRow {
     var bytes: Int {
         700 + delivery.headers.memoryBytes + delivered.headers.memoryBytes + delivery.body.count + delivered.body.count
-            + delivered.redirects.reduce(0) { $0 + $1.url.utf8.count }
+            + delivered.redirects.reduce(delivered.redirectNote?.utf8.count ?? 0) { $0 + $1.url.utf8.count }
     }
 
     private var outcome: DeliveryOutcome { delivered.outcome }
@@ -33,14 +33,6 @@ extension CompletedDelivery: LogRow {
         return delivery.fault?.end == nil ? delivery.hintForUnknownPath : nil
     }
 
-    /// Says where the outcome came from, if that is not the webhook's own URL.
-    var redirect: String? {
-        guard let last = delivered.redirects.last else { return nil }
-        let loss = delivered.redirects.contains { $0.status < 307 } ? " without the body" : ""
-        return
-            "redirected with \(last.status) to \(mask.masked(SecretMask.masked(url: last.url))), as \(last.method)\(loss)"
-    }
-
     var summary: JSONObject {
         let cause = delivery.cause
         var status = JSON.null
@@ -55,16 +47,12 @@ extension CompletedDelivery: LogRow {
         ]
         if delivery.fault?.end != nil { row["injected"] = true }
         if let hint { row["hint"] = .string(hint) }
-        if let redirect { row["redirect"] = .string(redirect) }
-        if delivery.repeatsKey { row["repeatsKey"] = true }
+        if let redirect = delivered.redirectNote { row["redirect"] = .string(redirect) }
+        if !delivery.repeatedKeys.isEmpty { row["repeatsKey"] = true }
         return row
     }
 
-    var mask: ExchangeMask {
-        let sent = delivery.headers.map { (name: $0.name, value: $0.value) }
-        let headers = sent + delivered.headers.map { (name: $0.name, value: $0.value) }
-        return ExchangeMask(url: delivery.url, headers: headers, bodies: [delivery.body, delivered.body])
-    }
+    var mask: ExchangeMask { delivered.mask(with: delivery) }
 
     var whole: JSON {
         let mask = mask

@@ -89,7 +89,9 @@ struct AdvanceResult {
         let lines = webhooks.compactMap { webhook in
             webhook.remark.map { "A webhook of \(webhook.jobIDs.webhookSubject) to \(webhook.url) was \($0)." }
         }
-        return PlainText.abridged(Set(lines).sorted(), to: 5)
+        // A login page's query can be new each time.
+        let distinct = Dictionary(lines.map { ($0.replacing(/[?#]\S*/, with: ""), $0) }) { first, _ in first }
+        return PlainText.abridged(distinct.values.sorted(), to: 5)
     }
 
     /// Returns the failures whose count has grown, each with the increase as its count.

@@ -14,36 +14,79 @@ enum BodyExcerpt {
     /// Returns nil if the body is short enough as it is.
     static func lines(of body: String, width: Int) -> [String]? {
         let lines = PlainText.block(body).split(separator: "\n", omittingEmptySubsequences: false)
-        let rows = lines.flatMap { Terminal.wrapped(String($0), to: width) }
-        guard rows.count > maximumRows else { return nil }
-        guard let text = text(ofPage: body) else {
-            return Array(rows.drop(while: \.isEmpty).prefix(Terminal.maximumRows))
+        let wrapped = lines.map { Terminal.wrapped(String($0), to: width) }
+        guard wrapped.joined().count > maximumRows else { return nil }
+        guard let page = Page(body) else {
+            return excerpt(of: wrapped, exceptionAt: exceptionIndex(in: lines))
         }
-        return PlainText.short(text, pageCharacters).split(separator: "\n").flatMap {
-            Terminal.wrapped(PlainText.oneLine(String($0)), to: width)
+        var parts = PlainText.short(page.summary, pageCharacters).split(separator: "\n").map(String.init)
+        if let exception = page.exception, !parts.contains(where: { $0.contains(exception) }) {
+            parts.append(PlainText.short(exception, pageCharacters))
         }
+        return parts.flatMap { Terminal.wrapped(PlainText.oneLine($0), to: width) }
     }
 
     /// An HTML page's title, and on a second line its visible text. It is nil for any other body.
-    static func text(ofPage body: String) -> String? {
-        let start = body.drop(while: \.isWhitespace).prefix(1_000).lowercased()
-        guard start.hasPrefix("<"), start.contains(/<(!doctype html|html)/) else { return nil }
-        var (title, visible) = ("", "")
-        var hiddenUntil: String?
-        for piece in body.split(separator: "<") {
-            let tag = piece.prefix { !$0.isWhitespace && $0 != ">" }.lowercased()
-            if tag == hiddenUntil { hiddenUntil = nil }
-            if hiddenUntil == nil, ["style", "script"].contains(tag) { hiddenUntil = "/\(tag)" }
-            guard hiddenUntil == nil else { continue }
-            let text = piece.drop { $0 != ">" }.dropFirst()
-            if tag == "title", title.isEmpty { title = plain(text) } else { visible += " \(text)" }
+    static func text(ofPage body: String) -> String? { Page(body)?.summary }
+
+    /// The first and the last rows, because most languages print an error first and Python prints it last. A long
+    /// exception keeps its start too.
+    private static func excerpt(of lines: [[String]], exceptionAt exception: Int?) -> [String] {
+        let rows = Array(lines.joined())
+        let filled = rows.indices.filter { !rows[$0].allSatisfy(\.isWhitespace) }
+        let exceptionRow = exception.map { lines[..<$0].joined().count } ?? rows.count
+        let share = Terminal.maximumRows / 3
+        var kept = Set(filled.prefix(share)).union(filled.drop { $0 < exceptionRow }.prefix(share))
+        for row in filled.reversed() where kept.count < Terminal.maximumRows { kept.insert(row) }
+        return filled.indices.compactMap { index in
+            kept.contains(filled[index]) ? rows[filled[index]] : kept.contains(filled[index - 1]) ? "…" : nil
         }
-        let rest = plain(visible).trimmingPrefix("\(title) ")
-        return title.isEmpty && rest.isEmpty ? nil : "\(title)\n\(rest)"
+    }
+
+    /// The line after the last frame of a Python traceback. A frame's source lines are indented further than the frame.
+    private static func exceptionIndex(in lines: [Substring]) -> Int? {
+        func margin(_ line: Substring) -> Substring { line.prefix { $0 == " " || $0 == "|" } }
+        guard let frame = lines.lastIndex(where: { $0.dropFirst(margin($0).count).hasPrefix("File \"") }) else {
+            return nil
+        }
+        return lines[frame...].firstIndex {
+            margin($0).count < margin(lines[frame]).count && !$0.allSatisfy(\.isWhitespace)
+        }
+    }
+
+    private struct Page {
+        let summary: String
+        private let visible: String
+
+        init?(_ body: String) {
+            let start = body.drop(while: \.isWhitespace).prefix(1_000).lowercased()
+            guard start.hasPrefix("<"), start.contains(/<(!doctype html|html)/) else { return nil }
+            var (title, visible) = ("", "")
+            var hiddenUntil: String?
+            for piece in body.split(separator: "<") {
+                let tag = piece.prefix { !$0.isWhitespace && $0 != ">" }.lowercased()
+                if tag == hiddenUntil { hiddenUntil = nil }
+                if hiddenUntil == nil, ["style", "script"].contains(tag) { hiddenUntil = "/\(tag)" }
+                guard hiddenUntil == nil else { continue }
+                let text = piece.drop { $0 != ">" }.dropFirst()
+                if tag == "title", title.isEmpty { title = plain(text) } else { visible += " \(text)" }
+            }
+            let rest = plain(visible).trimmingPrefix("\(title) ")
+            if title.isEmpty && rest.isEmpty { return nil }
+            (summary, self.visible) = ("\(title)\n\(rest)", visible)
+        }
+
+        var exception: String? {
+            let lines = unescaped(visible).split(whereSeparator: \.isNewline)
+            return exceptionIndex(in: lines).map {
+                lines[$0].split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            }
+        }
     }
 
     private static func plain(_ html: some StringProtocol) -> String {
-        let words = html.split(whereSeparator: \.isWhitespace).prefix(pageCharacters).joined(separator: " ")
-        return entities.reduce(words) { $0.replacing($1.0, with: $1.1) }
+        unescaped(html.split(whereSeparator: \.isWhitespace).prefix(pageCharacters).joined(separator: " "))
     }
+
+    private static func unescaped(_ html: String) -> String { entities.reduce(html) { $0.replacing($1.0, with: $1.1) } }
 }

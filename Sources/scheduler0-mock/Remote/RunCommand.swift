@@ -51,10 +51,10 @@ struct RunCommand: ParsableCommand {
     }
 
     private static func lines(ofBody body: String) -> [String] {
-        guard let terminal = Terminal.current, let start = BodyExcerpt.lines(of: body, width: terminal.width) else {
+        guard let terminal = Terminal.current, let excerpt = BodyExcerpt.lines(of: body, width: terminal.width) else {
             return [PlainText.block(body)]
         }
-        return start
+        return excerpt
             + Terminal.fitted(
                 "The body is shortened. To see all of it, pipe the output, pass --json, or open the webhook in the web UI."
             )

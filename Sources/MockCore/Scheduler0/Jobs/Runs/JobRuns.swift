@@ -249,7 +249,10 @@ final class JobRuns: JobSource {
         let previous = try runs.map(ManualRuns(api: api, db: db).previous)
         let body = Payload.body(of: try zip(runs, previous).map(payload))
         var delivery = WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
-        delivery.repeatsKey = previous.contains(where: \.sharesInstant)
+        for (run, previous) in zip(runs, previous) where previous.sharesInstant {
+            guard let at = previous.at else { continue }
+            delivery.repeatedKeys.append((run.jobID, try job(of: run)?.text(ofRun: at) ?? at.rfc3339()))
+        }
         return delivery
     }
 

@@ -1,0 +1,55 @@
+"""What a terminal shows of a long response to a webhook."""
+
+import html
+import json
+
+import pytest
+from support.calls import executor
+from support.receivers import receiver
+from support.terminal import on_terminal
+
+DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
+PAGE = (
+    "<!DOCTYPE html>\n<html><head><title>KeyError\n at /due</title><style>" + "td { top: 0 }\n" * 99
+    + "</style><script>if (a < b) hide()</script></head><body><pre>&#x27;plan&#x27;\x1b[2J</pre>"
+    + "<p>a setting</p>\n" * 999
+)
+TRACEBACK = "Traceback (most recent call last):\n" + '  File "routing.py", line 7, in app\n    await call()\n' * 30
+GROUP = "".join(f"    | {line}\n" for line in (TRACEBACK + "KeyError: 'plan'").splitlines()) + "    +" + "-" * 36
+NODE = "TypeError: no plan\n" + "    at next (router.js:7:1)\n" * 60
+
+
+@pytest.mark.parametrize("body, parts", [
+    pytest.param(PAGE, ["KeyError at /due\n'plan'\\u{1b}[2J a setting"], id="page"),
+    pytest.param(NODE + "    at the end", ["TypeError: no plan", "at the end"], id="error first"),
+    pytest.param(TRACEBACK + "KeyError: 'plan'" + "\n" * 20, ["Traceback", "KeyError: 'plan'"], id="error last"),
+    pytest.param(GROUP.replace("\n", "\r\n"), ["KeyError: 'plan'"], id="exception group"),
+    pytest.param(
+        TRACEBACK + "ValidationError: 9 errors\n" + "plan\n  Field required\n" * 9 + "the end",
+        ["ValidationError: 9 errors", "the end"], id="error of many lines"),
+    pytest.param(
+        TRACEBACK + "IntegrityError: " + "column, " * 300 + "the end", ["IntegrityError: column", "the end"],
+        id="error of one long line"),
+    pytest.param(
+        f"<html><title>500</title><pre>{html.escape(TRACEBACK)}KeyError: &#x27;plan&#x27;</pre><p>Powered by</p>",
+        ["500\nTraceback", "KeyError: 'plan'"], id="traceback in a page"),
+    pytest.param("the start " + "one line " * 2000 + "end", ["the start", "end"], id="line"),
+    pytest.param(json.dumps({"errors": [*range(500), "the end"]}), ['"errors"', "the end"], id="json"),
+])
+def test_a_terminal_shows_the_error_in_a_long_response(scheduler0_mock, program, body, parts):
+    with receiver(lambda request: request.reply(500, body.encode())) as app:
+        scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
+        lines = on_terminal([program, "run", "1", "--url", scheduler0_mock.url], 80)
+    text = "\n".join(lines)
+    assert len(lines) <= 24 and [part for part in [*parts, "--json"] if part not in text] == [], text
+
+
+@pytest.mark.parametrize("name", ["run", "resend"])
+def test_only_a_terminal_gets_a_long_response_shortened(scheduler0_mock, cli, program, name):
+    with receiver(lambda request: request.reply(500, (NODE + "the middle\n" + NODE).encode())) as app:
+        scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
+        scheduler0_mock.run(1)
+        command = [name, "1", "--url", scheduler0_mock.url]
+        assert "the middle" not in "".join(on_terminal([program, *command], 80))
+        assert "the middle" in cli(*command).stdout
+        assert "the middle" in "".join(on_terminal([program, *command, "--json"], 80))
