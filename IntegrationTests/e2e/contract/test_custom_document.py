@@ -1,6 +1,7 @@
 """The fields and operations that only the user's document has are compared like the built-in ones."""
 
 import copy
+import functools
 import json
 import re
 import time
@@ -11,34 +12,44 @@ from support.checkout import ROOT
 from support.cluster_stand_in import OPERATOR, envelope, gateway, mock, run
 
 pytestmark = pytest.mark.any_pytest
+SETTABLE, READ_ONLY = {}, {"readOnly": True}
+
+
+def own_document(kind, in_update):
+    document = json.loads((ROOT / "openapi.json").read_text())
+    schemas = document["components"]["schemas"]
+    for name in schemas.keys() & {kind, f"Created{kind}"}:
+        schemas[name]["properties"]["extra"] = {}
+    if in_update is not None:
+        schemas[f"{kind}Update"]["properties"]["extra"] = in_update
+    summary = copy.deepcopy(document["paths"]["/executions/totals"]["get"])
+    summary["responses"]["200"]["content"]["application/json"] = {"schema": {"type": "object"}}
+    document["paths"]["/summary"] = {"get": {**summary, "operationId": "getSummary"}}
+    return json.dumps(document)
 
 
 @pytest.fixture
 def contract(tmp_path):
-    """Runs scenarios on a server whose projects have the field `extra`, and which has `GET /summary`."""
-    document = json.loads((ROOT / "openapi.json").read_text())
-    document["components"]["schemas"]["Project"]["properties"]["extra"] = {}
-    summary = copy.deepcopy(document["paths"]["/executions/totals"]["get"])
-    summary["responses"]["200"]["content"]["application/json"] = {"schema": {"type": "object"}}
-    document["paths"]["/summary"] = {"get": {**summary, "operationId": "getSummary"}}
-    (tmp_path / "own.json").write_text(json.dumps(document))
+    """Runs scenarios on a server that has `GET /summary`, and the field `extra` in one kind of row."""
 
-    def check(only, extra=lambda *_: None, summary=lambda _: {}, profile=None):
-        """Both functions get the successful writes so far, and `extra` also the project."""
-        writes = []
+    def check(only, extra=lambda *_: None, summary=lambda _: {}, profile=None, kind="Project", in_update=None):
+        """Both functions get the writes so far, and `extra` also the row. `in_update` is its schema in an update."""
+        (tmp_path / "own.json").write_text(own_document(kind, in_update))
+        writes, collection = [], f"{kind.lower()}s"
 
         def respond(request):
             is_summary = request.path == "/summary"
             response = (replace(request, target="/api/v1/executions/totals") if is_summary else request).send(url)
-            if request.method != "GET" and response.status < 300:
-                writes.append(f"{request.method} {request.path}")
-            if response.status not in (200, 201) or not request.path.startswith(("/projects", "/summary")):
+            if request.method != "GET":
+                writes.append(f"{'' if response.status < 300 else 'refused '}{request.method} {request.path}")
+            if response.status not in (200, 201) or not request.path.startswith((f"/{collection}", "/summary")):
                 return response
             if is_summary:
                 return envelope(200, summary(writes))
             data = response.data
-            for row in data.get("projects", [data]):
-                row["extra"] = extra(writes, row)
+            for row in data.get(collection, [data]):
+                if "id" in row:
+                    row["extra"] = extra(writes, {**row, "isListed": collection in data})
             return envelope(response.status, data)
 
         with mock(no_admin=True, profile=profile) as url, gateway(respond) as front:
@@ -49,8 +60,25 @@ def contract(tmp_path):
     return check
 
 
-def updates(writes, row):
-    return writes.count(f"PUT /projects/{row['id']}")
+def updates(writes, row, prefix=""):
+    return sum(bool(re.fullmatch(rf"{prefix}PUT /\w+/{row['id']}", write)) for write in writes)
+
+
+def version(writes, row):
+    return 1 + updates(writes, row)
+
+
+@functools.cache
+def first_seen(*_):
+    return time.strftime("%FT%TZ", time.gmtime())
+
+
+def edited_at(writes, row):
+    return first_seen(row["name"], updates(writes, row)) if updates(writes, row) else None
+
+
+def slug(_, row):
+    return row.get("name", "").upper()
 
 
 def deleted_jobs(writes):
@@ -63,16 +91,14 @@ def slow(*values):
 
 @pytest.mark.parametrize("only, extra", [
     ("consistency", lambda writes, row: "" if updates(writes, row) else "fast"),
-    slow("projects", lambda writes, row: "default" if updates(writes, row) else "fast"),
     slow("consistency", lambda writes, row: {"age": int(time.time()), "kept": not updates(writes, row)}),
     slow("side-effects", lambda writes, _: 0 if deleted_jobs(writes) else 9),
     slow("side-effects", lambda writes, _: {"jobs": 0 if deleted_jobs(writes) else 9}),
     slow("consistency", lambda writes, row: updates(writes, row) % 2 == 0),
-    slow("consistency", lambda writes, row: row["description"] if updates(writes, row) else "fast"),
 ])
 def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
     result = contract(only, extra)
-    assert result.returncode == 1 and re.search("BREACH .*extra", result.stdout), result.stdout
+    assert result.returncode == 1 and re.search("BREACH .*found that .*extra", result.stdout), result.stdout
 
 
 @pytest.mark.parametrize("only, extra, reason", [
@@ -85,6 +111,59 @@ def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
 def test_a_custom_field_that_may_change_is_listed(contract, only, extra, reason):
     result = contract(only, extra)
     assert result.returncode == 0 and f"not checked: projects.extra, which {reason}" in result.stdout, result.stdout
+
+
+@pytest.mark.parametrize("only, extra, server", [
+    ("projects,consistency", version, {"in_update": READ_ONLY}),
+    slow("projects,consistency", version, {"in_update": SETTABLE}),
+    slow("projects,consistency", updates, {"in_update": SETTABLE, "profile": "server"}),
+    slow("jobs", lambda writes, row: {"version": version(writes, row)}, {"in_update": SETTABLE, "kind": "Job"}),
+    slow("credentials,consistency", version, {"in_update": SETTABLE, "kind": "Credential"}),
+    slow("consistency", edited_at, {"in_update": SETTABLE}),
+    slow("projects,consistency", lambda _, row: row.get("modifiedBy") or row.get("createdBy"), {}),
+    slow("executors,consistency", slug, {"kind": "Executor", "profile": "server"}),
+    slow("executors,consistency", slug, {"kind": "Executor", "profile": "server", "in_update": READ_ONLY}),
+    slow("consistency", lambda _, row: row.get("webhookMethod") == "POST", {"kind": "Executor"}),
+])
+def test_an_update_may_change_a_field_that_records_it_or_follows_from_it(contract, only, extra, server):
+    result = contract(only, extra, **server)
+    assert result.returncode == 0, result.stdout
+    assert result.stdout.count("which the server sets at an update") == 1, result.stdout
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("old, new, values", [
+    ("fast", "default", '"fast" to "default"'),
+    ({"password": "hush-hush-1"}, {"password": "hush-hush-2"}, "*** to ***"),
+])
+def test_an_overwritten_read_only_field_is_listed_with_both_values(contract, old, new, values):
+    result = contract("projects", lambda writes, row: new if updates(writes, row) else old)
+    assert result.returncode == 0 and f"at an update, first from {values}" in result.stdout, result.stdout
+
+
+def after_update(old, new):
+    return lambda writes, row: new if updates(writes, row) else old
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("only, extra, server", [
+    ("consistency", after_update("a-slug", ""), {"kind": "Executor"}),
+    ("consistency", after_update("a-slug", ""), {"kind": "Executor", "profile": "server"}),
+    ("projects", after_update("fast", None), {"in_update": READ_ONLY}),
+    ("consistency", after_update("fast", ""), {"in_update": SETTABLE}),
+    ("consistency", after_update("fast", "default"), {"in_update": SETTABLE}),
+    ("consistency", after_update(3, 5), {"in_update": SETTABLE}),
+    ("consistency", after_update(None, "2030-01-01T00:00:00Z"), {"in_update": SETTABLE}),
+    ("consistency", lambda writes, row: 9 - updates(writes, row), {"in_update": SETTABLE}),
+    ("side-effects", lambda writes, row: 1 + updates(writes, row, "(refused )?"), {"in_update": SETTABLE}),
+    ("consistency", lambda writes, row: 1 if row["isListed"] else version(writes, row), {"in_update": READ_ONLY}),
+], ids=[
+    "blank slug", "blank slug beside a known deviation", "lost read-only field", "wiped", "overwritten",
+    "raised once", "dated once", "falling", "raised by a refused update", "stale in the list",
+])
+def test_an_update_that_loses_a_custom_value_fails(contract, only, extra, server):
+    result = contract(only, extra, **server)
+    assert result.returncode == 1 and re.search("BREACH .*found that .*extra", result.stdout), result.stdout
 
 
 @pytest.mark.slow
@@ -101,3 +180,34 @@ def test_a_clock_in_a_custom_operation_hides_no_leak(contract, leaks):
     result = contract("isolation,determinism", summary=summary)
     assert "not checked: getSummary.rows.at, which changes without a write" in result.stdout
     assert (result.returncode, "only another one writes" in result.stdout) == (leaks, leaks), result.stdout
+
+
+def minutes(writes):
+    """An uptime that ticks once, between the readings of the account in which nothing happens."""
+    return int("PUT /ai/settings" in writes or "POST /ai/prompt" in writes)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("only, uptime", [
+    ("isolation", minutes),
+    ("isolation", lambda writes: f"{7 + minutes(writes)} min"),
+    ("isolation", lambda writes: minutes(writes) * (1 + int(time.monotonic() / 13))),
+    ("prompt-log", minutes),
+], ids=["number", "text", "every 13 s", "beside prompts"])
+def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
+    result = contract(only, summary=lambda writes: {"uptime": uptime(writes)})
+    assert result.returncode == 0 and "not checked: getSummary.uptime, which" in result.stdout, result.stdout
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("only, leak", [
+    ("isolation", lambda writes: writes.count("POST /projects")),
+    ("isolation", lambda writes: list(range(writes.count("POST /jobs")))),
+    ("isolation", lambda writes: {f"job {id}": "daily" for id in range(writes.count("POST /jobs"))}),
+    ("isolation", lambda writes: "POST /executors" in writes),
+    ("prompt-log", lambda writes: writes.count("POST /ai/prompt")),
+    ("prompt-log", lambda writes: writes.count("refused POST /ai/prompt")),
+], ids=["count", "list", "map", "flag", "prompts", "refused prompts"])
+def test_a_slow_clock_hides_no_leak(contract, only, leak):
+    result = contract(only, summary=lambda writes: {"uptime": minutes(writes), "rows": leak(writes)})
+    assert result.returncode == 1 and "another one writes, found that rows changed" in result.stdout, result.stdout

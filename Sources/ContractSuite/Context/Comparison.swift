@@ -16,6 +16,8 @@ struct Comparison: Sendable {
     private var recorder: Recorder?
     /// Whether only the user's document describes the value.
     private(set) var isCustom = false
+    /// The names of further custom values that make no difference.
+    var ignoredNames: Set<String> = []
 
     /// The lists whose order the document promises.
     private static let ordered: Set = [
@@ -44,6 +46,9 @@ struct Comparison: Sendable {
 
     /// Names the value in the report, as in `credentials.lastUse`.
     var name: String { names.joined(separator: ".") }
+
+    /// Whether the value's keys are data, because the user's document names none.
+    var isMap: Bool { isCustom && usersOutline?.fields.isEmpty != false }
 
     subscript(field: String) -> Comparison {
         var child = self
@@ -116,11 +121,12 @@ struct Comparison: Sendable {
             return isCustom && !value.isUnset ? CustomValues(name, [meaning(of: value).text]) : CustomValues([])
         }
         let fields = object.filter { declares($0.key) }.map { self[$0.key].customValues(in: $0.value) }
-        let isMap = isCustom && usersOutline?.fields.isEmpty != false
         return CustomValues(fields + (isMap ? [CustomValues(name, object.keys)] : []))
     }
 
-    private var changesByItself: Bool { isCustom && recorder?.state.withLock { $0.changesByItself[name] } == true }
+    private var changesByItself: Bool {
+        isCustom && (ignoredNames.contains(name) || recorder?.state.withLock { $0.changesByItself[name] } == true)
+    }
 
     private func declares(_ field: String) -> Bool {
         isCustom || outline?.fields.isEmpty != false || (outline?.fields[field] ?? usersOutline?.fields[field]) != nil

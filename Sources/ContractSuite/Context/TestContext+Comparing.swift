@@ -50,16 +50,23 @@ extension TestContext {
     }
 
     /// Expects another account's requests to have left `path` as it was. What goes on changing without them is no leak.
+    ///
+    /// - Parameter writeMore: Has that account add more of the same. A custom value is then a leak only if it follows.
     func expectUntouched(
-        _ path: String, as caller: RawCaller? = nil, since before: JSON, _ expected: String, former: String
-    )
-        async throws
-    {
+        _ path: String, as caller: RawCaller? = nil, since before: JSON, _ expected: String, former: String,
+        writeMore: (() async throws -> Void)? = nil
+    ) async throws {
         func read() async throws -> JSON { try expect(await raw("GET", path, as: caller), status: 200).content }
-        let (comparison, after) = (Comparison(path, self), try await read())
+        var comparison = Comparison(path, self)
+        let after = try await read()
         if after == before { return }
         let values = comparison.customValues
         try await watchCustomValues(from: values(before), to: values(after), mayLag: true) { values(try await read()) }
+        if let writeMore, !comparison.changes(from: before, to: after).isEmpty {
+            comparison.ignoredNames = try await slowlyChangingNames(
+                from: values(before), to: values(after), write: writeMore
+            ) { values(try await read()) }
+        }
         let changed = comparison.changes(from: before, to: after)
         if changed.isEmpty { return }
         // A date may have whole seconds.

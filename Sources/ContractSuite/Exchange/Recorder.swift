@@ -59,6 +59,10 @@ final class Recorder: Transport {
         var counterWrites = CounterWrites()
         /// The result for each custom value that has been watched.
         var changesByItself: [String: Bool] = [:]
+        /// The custom values that have grown at two updates in a row.
+        var growsAtUpdates: Set<String> = []
+        /// The old and the new value of each custom field that an update was allowed to change.
+        var firstChanges: [String: String] = [:]
         var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()

@@ -42,14 +42,17 @@ struct Bystander: Sendable {
         return reads
     }
 
-    /// - Parameter subject: What the other account has added meanwhile, such as `rows`.
-    func checkThatNothingChanged(by subject: String) async throws(Stop) {
+    /// - Parameters:
+    ///   - subject: What the other account has added meanwhile, such as `rows`.
+    ///   - writeMore: Adds more of the same. It is called only if a custom value has changed.
+    func checkThatNothingChanged(by subject: String, writeMore: @escaping () async throws -> Void) async throws(Stop) {
         try? await test.letCountersSettle(reading: readAll)
         for (operation, path, before) in reads {
             try await test.check("\(operation.id) does not count another account's \(subject)", operation.id) {
                 let client = operation.scope == .admin ? test.callers.admin ?? caller.client : caller.client
                 let expected = "no change in an account while only another one writes"
-                try await test.expectUntouched(path, as: .client(client), since: before, expected, former: expected)
+                try await test.expectUntouched(
+                    path, as: .client(client), since: before, expected, former: expected, writeMore: writeMore)
             }
         }
     }

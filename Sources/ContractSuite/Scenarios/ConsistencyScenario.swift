@@ -104,12 +104,13 @@ enum ConsistencyScenario {
         }
         guard let result else { return }
         try await test.check("\(operation) keeps the fields it does not name", operation) {
-            let computed = try await test.computedFields(
-                at: path, from: result.before, to: result.after, by: kind.update, mayBeDerived: false)
+            let update = SuccessfulUpdate(
+                test: test, path: path, body: kind.update, before: result.before, after: result.after)
+            let excused = try await update.excusedFields(mayBeDerived: false)
             try await test.compare(
                 result.after, result.before, at: path, "a partial update to keep the other fields",
                 result.response.source,
-                except: [change.key, "modifiedBy", "dateModified"] + computed)
+                except: [change.key, "modifiedBy", "dateModified"] + excused)
         }
         try await test.check("updated \(kind.collection) are listed at once", "list\(kind.name)s") {
             let found = result.row?[change.key]?.text ?? "none"

@@ -65,7 +65,12 @@ enum IsolationScenario {
         try await crossings(fixture, job, other, test)
         try await foreignIDs(fixture, otherJob, other, test)
         try await test.check("an account can add rows of every kind") { try await addRows(fixture, job, test) }
-        try await bystander?.checkThatNothingChanged(by: "rows")
+        try await bystander?.checkThatNothingChanged(by: "rows") {
+            let fixture = try await JobFixture(test)
+            let job = try test.require(await test.made(by: test.client, [fixture.job(data: "more")]).first, "a job")
+            _ = try await webhookExecutor(test)
+            try await addRows(fixture, job.id, test)
+        }
     }
 
     private static func addRows(_ fixture: JobFixture, _ job: Int64, _ test: TestContext) async throws {
@@ -78,6 +83,13 @@ enum IsolationScenario {
         _ = try await test.reportedRows(of: job, prefix: "suite-", count: reports.count)
         // Totals that lag would show a leak only later.
         _ = try? await test.unrecorded.totalAndLog(of: .failed)
+    }
+
+    private static func webhookExecutor(_ test: TestContext) async throws -> Int64 {
+        let executor = ExecutorCreate(
+            name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadURL,
+            webhookMethod: "POST")
+        return try await test.client.createExecutor(executor).id
     }
 
     /// The other places where a request can name a row. The real server accepts any job in a report.
@@ -110,11 +122,7 @@ enum IsolationScenario {
                 about: .ownRows)
         }
         try await test.check("another account's executor cannot be invoked", "testInvokeExecutor") {
-            let executor = ExecutorCreate(
-                name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadURL,
-                webhookMethod: "POST")
-            try await expectRejection(
-                send("POST", "/executors/\(test.client.createExecutor(executor).id)/test-invoke", [:]))
+            try await expectRejection(send("POST", "/executors/\(webhookExecutor(test))/test-invoke", [:]))
         }
         try await test.check("another account's log cannot be cleaned up", "cleanupOldExecutionLogs") {
             let body: JSON = ["accountId": .string(String(test.home.account)), "retentionMonths": 1]

@@ -29,7 +29,12 @@ enum PromptLogScenario {
             try test.expectEqual(
                 answered.totalTokens, answered.inputTokens + answered.outputTokens, "total_tokens")
         }
-        try await bystander?.checkThatNothingChanged(by: "prompts")
+        try await bystander?.checkThatNothingChanged(by: "prompts") {
+            _ = try await client.createJobsFromPrompt(PromptRequest(prompt: PromptScenario.sentence))
+            try await test.refused(422) { () throws(Scheduler0Error) in
+                try await client.createJobsFromPrompt(PromptRequest(prompt: "What is \(test.unique())?"))
+            }
+        }
         try await test.check("the log is filtered, ordered and paged", "listPromptRequests") {
             guard werePromptsSent else { throw test.skipped(because: "needs answered prompts") }
             let up = try await client.listPromptRequests(.init(search: mark, direction: .ascending))

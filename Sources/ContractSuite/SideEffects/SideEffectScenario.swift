@@ -168,9 +168,9 @@ struct SideEffectScenario: Sendable {
         guard let (name, old, new) = change.custom else { return false }
         let isCount = request.method != "PUT" && new.differsOnlyInCounts(from: old, byAtMost: named.count)
         let related = [rows.project, rows.executor, rows.localExecutor, rows.job, rows.localJob]
-        let isJoined =
-            named.contains(where: related.contains)
-            && related.contains { $0.description == change.item && !test.isWritable(change.aspect, at: $0.path) }
+        let row = named.contains(where: related.contains) ? related.first { $0.description == change.item } : nil
+        let access = row.map { CustomChange.Access(test.requestSchemas(of: change.aspect, at: $0.path)) }
+        let isJoined = access == .unlisted || access == .readOnly && !new.isUnset
         // A job and its executor can lose each other, but a project loses no text with either.
         let isWiped = new.isUnset && old.stringValue != nil && change.item == rows.project.description
         guard isCount || isJoined && !isWiped else { return false }

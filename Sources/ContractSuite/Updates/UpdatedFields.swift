@@ -30,27 +30,25 @@ struct UpdatedFields {
 
     func check() async throws(Stop) {
         guard let schema = test.document.operation(id: operationID)?.requestBody?.content.first?.schema else { return }
-        let fields = Set(SchemaOutline(schema, depth: 1).fields.keys)
+        let fields = SchemaOutline(schema, depth: 2).fields
         // AI settings take each field in camelCase too, which has a check of its own.
-        let aliases = fields.filter { $0.contains("_") }.map { $0.replacing("_", with: "") }
-        for field in fields.sorted() where !aliases.contains(field.lowercased()) {
+        let aliases = fields.keys.filter { $0.contains("_") }.map { $0.replacing("_", with: "") }
+        for field in fields.filter({ !$0.value.isReadOnly }).keys.sorted() where !aliases.contains(field.lowercased()) {
             let result = try await test.check("\(operationID) stores \(field)", operationID) {
-                try await update(field, schema, needsAuthor: fields.contains("modifiedBy"))
+                try await update(field, schema, needsAuthor: fields["modifiedBy"] != nil)
             }
-            guard let result else { continue }
+            guard let (update, changed, source) = result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
-                let computed = try await test.computedFields(
-                    at: result.path, from: result.before, to: result.after, by: result.body,
-                    mayBeDerived: field != "modifiedBy")
+                let excused = try await update.excusedFields(mayBeDerived: field != "modifiedBy")
                 try await test.compare(
-                    result.after, result.before, at: result.path, "the other fields to stay", result.source,
-                    except: result.changed + Self.traces + computed)
+                    update.after, update.before, at: update.path, "the other fields to stay", source,
+                    except: changed + Self.traces + excused)
             }
         }
     }
 
     private func update(_ field: String, _ schema: Schema, needsAuthor: Bool) async throws -> (
-        path: String, body: JSONObject, before: JSON, after: JSON, changed: [String], source: Recorder.Recorded?
+        update: SuccessfulUpdate, changed: [String], source: Recorder.Recorded?
     ) {
         let path = try await row(field)
         let before = try test.expect(try await test.raw("GET", path), status: 200).data
@@ -68,6 +66,14 @@ struct UpdatedFields {
         let after = try test.expect(try await test.raw("GET", path), status: 200).data
         if known == nil, after[field] == nil { throw test.skipped(because: "the server does not return \(field)") }
         let stored = after.field(field)
+        if known == nil, stored != change.value {
+            // The update sends an expected version, and the server stores the next one.
+            let others = JSONObject(body.filter { $0.key != field })
+            let update = SuccessfulUpdate(test: test, path: path, body: others, before: before, after: after)
+            if try await update.excuses(field, mayBeDerived: false) {
+                throw test.skipped(because: "the server raises \(field) at every update")
+            }
+        }
         if change.isSecret {
             // Executors leave their secrets out, and AI settings mask theirs.
             if path.hasSuffix("settings") { try test.expectEqual(stored, "•", field) }
@@ -78,7 +84,8 @@ struct UpdatedFields {
         {
             try test.expectEqual(stored, change.value, field)
         }
-        return (path, body, before, after, [field] + change.companions.keys, response.source)
+        let update = SuccessfulUpdate(test: test, path: path, body: body, before: before, after: after)
+        return (update, [field] + change.companions.keys, response.source)
     }
 
     /// Finds a value for a field that only the user's document has.

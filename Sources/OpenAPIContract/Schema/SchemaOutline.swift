@@ -5,6 +5,7 @@ package struct SchemaOutline: Sendable {
     package private(set) var fields: [String: SchemaOutline] = [:]
     /// Whether `fields` lists every field that the value can have. It is false for free-form objects and maps.
     package private(set) var isComplete = false
+    package private(set) var isReadOnly = false
     private var elements: [SchemaOutline] = []
 
     /// The outline of an array's elements.
@@ -29,6 +30,7 @@ package struct SchemaOutline: Sendable {
             guard seen.insert(index).inserted else { continue }
             let rules = nodes[index].rules
             pending += rules.applicators.flatMap(\.describingSchemas)
+            if rules.isReadOnly { isReadOnly = true }
             if let item = rules.array?.items { items.append(item) }
             if rules.unevaluatedProperties != nil { hasOtherNames = true }
             guard let object = rules.object else { continue }
