@@ -4,6 +4,8 @@ package enum Hazard: String, CaseIterable, Sendable {
     case lostWrite = "lost-write"
     case missingHandler = "missing-handler"
     case rejectedJob = "rejected-job"
+    /// It is right only about half of the time, so no option makes it a failure.
+    case riskyPrompt = "risky-prompt"
     /// Its findings have the kind `route`, because it is also a violation of the OpenAPI document.
     case unknownRoute = "unknown-route"
 
@@ -28,6 +30,11 @@ extension Finding.Kind {
 extension Finding {
     /// The name of its difference or hazard, if it is about one.
     package var name: String? { kind.name(ofCause: summary?.cause ?? "") }
+
+    package var isRiskyPrompt: Bool { name == Hazard.riskyPrompt.rawValue }
+
+    /// Whether it is a warning under every option.
+    package var neverFails: Bool { uncheckedAPI != nil || isRiskyPrompt }
 
     /// Its name and what happened, if it is about a difference or a hazard.
     package var namedMessage: String? { name.flatMap { name in summary.map { "\(name): \($0.message)" } } }

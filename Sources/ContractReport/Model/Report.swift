@@ -159,7 +159,7 @@ package struct Report: Sendable {
     private mutating func judged(_ finding: Finding, in check: Check? = nil) -> Finding {
         var finding = finding.settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
-        let chosen = finding.uncheckedAPI == nil ? severities[finding.kind] : nil
+        let chosen = finding.neverFails ? nil : severities[finding.kind]
         finding.severity = isAccepted ? .accepted : chosen ?? finding.severity
         guard finding.severity == .violation || finding.isAboutWording else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {

@@ -18,7 +18,8 @@ package struct RunSummary: Sendable {
         lines += section(prefix + "contract violations:", violations)
         lines += section(prefix + "ignored input:", [.ignored])
         lines += section(prefix + "differences from the real server:", [.difference])
-        lines += section(prefix + "hazards, which pass here and fail in production:", [.hazard])
+        lines += section(prefix + "hazards, which pass here and fail in production:", [.hazard]) { !$0.isRiskyPrompt }
+        lines += section(prefix + "hazards, which pass here and may fail in production:", [.hazard], \.isRiskyPrompt)
         if let omitted = words.omitted { lines.append(prefix + omitted) }
         if showsCoverage { lines.append(prefix + words.coverage) }
         if report.counts.contractViolations > 0 || words.lowCoverage != nil { lines.append(prefix + words.verdict) }
@@ -28,8 +29,10 @@ package struct RunSummary: Sendable {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    private func section(_ title: String, _ kinds: [Finding.Kind]) -> [String] {
-        let findings = report.findings.filter { kinds.contains($0.kind) }
+    private func section(_ title: String, _ kinds: [Finding.Kind], _ isListed: (Finding) -> Bool = { _ in true })
+        -> [String]
+    {
+        let findings = report.findings.filter { kinds.contains($0.kind) && isListed($0) }
         guard !findings.isEmpty else { return [] }
         var lines = [title]
         for finding in findings.prefix(Self.limitPerSection) {

@@ -72,6 +72,8 @@ public struct Notes: Sendable {
     public internal(set) var hint: String?
     /// Whether the response looks like a server error, although the client has sent an invalid job. `hint` says why.
     package internal(set) var rejectsJob = false
+    /// The request's prompt, if the mock has answered it although the real server's classifier may refuse it.
+    package internal(set) var riskyPrompt: String?
     /// The IDs of the jobs that have already been created when `POST /jobs` responds.
     var createdJobs: [Int64] = []
 

@@ -58,6 +58,7 @@ final class WorldReports: WorldObserver {
         }
         guard !row.call.isFromContractSuite else { return }
         if let finding = request.oldPathFinding { add(finding) }
+        if let finding = row.riskyPromptFinding { add(finding) }
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 

@@ -75,8 +75,18 @@ struct Router: Sendable {
         logProblems(of: response, to: call, world: name)
         response.encode()
         let took = clock.uptime - start + response.delay.duration
-        await world.log(RequestRow(request, response, took: took), request)
+        let row = RequestRow(request, response, took: took)
+        logRiskyPrompt(of: row, world: name)
+        await world.log(row, request)
         return response
+    }
+
+    /// It is a notice, so that `exec` leaves it to its summary.
+    private func logRiskyPrompt(of row: RequestRow, world: WorldName) {
+        guard logger.logLevel <= .notice, let finding = row.riskyPromptFinding else { return }
+        let text = [finding.namedMessage, FindingText(finding).advice].compactMap(\.self).joined(separator: ". ")
+        guard let line = repeats.line(text, key: finding.name) else { return }
+        logger.notice("\(line)", metadata: ["world": "\(world)"])
     }
 
     /// Handles a path outside all known prefixes. If it resembles an API path, the client probably has a wrong base

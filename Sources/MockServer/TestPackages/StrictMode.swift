@@ -51,7 +51,7 @@ struct StrictMode: Sendable {
 
     /// Returns nil if no rule forbids the finding, which is then a warning.
     func failure(for finding: TestFinding) -> Failure? {
-        if finding.isUnchecked { return nil }
+        if finding.neverFails { return nil }
         return rules.first { $0.kinds.contains(finding.kind) }.map { Failure(rule: $0, finding: finding) }
     }
 

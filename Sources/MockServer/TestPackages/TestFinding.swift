@@ -12,8 +12,7 @@ struct TestFinding: Sendable {
     /// The name of the test that caused it.
     let source: String?
     let isAccepted: Bool
-    /// Whether its request went to an API that the run does not check.
-    let isUnchecked: Bool
+    let neverFails: Bool
     private let operationID: String?
 
     init(_ finding: Finding, in report: Report) {
@@ -21,11 +20,12 @@ struct TestFinding: Sendable {
         kind = finding.kind
         cause = finding.cause.id
         count = Int64(finding.count)
-        sentence = text.sentence
+        // One finding stands for all risky prompts, and quotes only the first.
+        sentence = text.sentence + (finding.isRiskyPrompt ? " (\(count) in this test)" : "")
         advice = text.advice
         source = finding.source
         isAccepted = finding.severity == .accepted
-        isUnchecked = finding.uncheckedAPI != nil
+        neverFails = finding.neverFails
         operationID = finding.operationID
     }
 

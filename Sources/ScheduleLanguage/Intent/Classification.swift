@@ -19,7 +19,6 @@ public func classify(_ text: String) -> Classification { Classification(text: te
 
 /// Classifies a prompt and, if it is allowed, schedules it, as the real service does. The prompt is parsed only once.
 public func classifyAndSchedule(_ request: ScheduleRequest) -> (Classification, ScheduleAnswer?) {
-    let prompt = ReadPrompt(request)
-    let classification = Classification(text: request.prompt, reason: prompt.reason)
-    return (classification, classification.decision == .allow ? schedule(request, prompt) : nil)
+    let prompt = ClassifiedPrompt(request)
+    return (prompt.classification, prompt.answer)
 }

@@ -1,7 +1,7 @@
 /// Detects sentences that forbid or cancel something.
 ///
-/// Documented: schedule-language 2. "Stop", "cancel", "skip", "pause" and "hold off" are negations. "Don't forget",
-/// "don't let me miss" and "never mind, …" are not.
+/// "Stop", "cancel", "skip", "pause" and "hold off" are negations. "Don't forget", "don't let me miss" and "never mind,
+/// …" are not. The real classifier's list differs in "pause" and "remove": see schedule-language 2.
 extension Sentence {
     var isNegated: Bool {
         if isQuestion || asksForInformation { return false }

@@ -4,6 +4,8 @@ import WireJSON
 
 /// The body of a prompt. Read in source: server-behaviour 10.1, 10.3 (order and messages).
 struct PromptBody {
+    static let longestPrompt = 160
+
     let prompt: String
     let purposes: [String]
     let events: [String]
@@ -36,7 +38,7 @@ struct PromptBody {
     /// Documented: characters. Read in source: server-behaviour 10.1, row 7 (bytes, the prompt trimmed).
     func sizeProblem(inBytes: Bool) -> Problem? {
         func size(_ text: String) -> Int { inBytes ? text.utf8.count : text.unicodeScalars.count }
-        if size(inBytes ? prompt.trimmed : prompt) > 160 { return .promptTooLong }
+        if size(inBytes ? prompt.trimmed : prompt) > Self.longestPrompt { return .promptTooLong }
         let lists = [
             ("purposes", "purpose", purposes), ("events", "event", events), ("recipients", "recipient", recipients),
             ("channels", "channel", channels),

@@ -14,6 +14,10 @@ struct PromptEngine {
         let text: String
         let decision: String
         let reason: String
+        /// Whether the mock's classifier has allowed a prompt that the real one may refuse.
+        var isRisky = false
+        /// How to reword a prompt that the mock's classifier has refused.
+        var hint: String?
 
         init(text: String, decision: String, reason: String) {
             self.text = text
@@ -34,19 +38,27 @@ struct PromptEngine {
     let classifiesFirst: Bool
 
     func generate(_ body: PromptBody, now: Instant, explain: Bool) -> Outcome {
-        let request = ScheduleRequest(
-            prompt: body.prompt, purposes: body.purposes, events: body.events, recipients: body.recipients,
-            channels: body.channels, zone: body.zone, now: now, explain: explain)
-        guard classifiesFirst, body.isEnglish else { return outcome(schedule(request), body) }
-        let (classification, answer) = classifyAndSchedule(request)
-        return answer.map { outcome($0, body) } ?? .refused(Classified(classification))
+        func request(_ text: String) -> ScheduleRequest {
+            ScheduleRequest(
+                prompt: text, purposes: body.purposes, events: body.events, recipients: body.recipients,
+                channels: body.channels, zone: body.zone, now: now, explain: explain)
+        }
+        guard classifiesFirst, body.isEnglish else { return outcome(schedule(request(body.prompt)), body) }
+        let prompt = ClassifiedPrompt(request(body.prompt))
+        if let answer = prompt.answer { return outcome(answer, body, isRisky: prompt.isRisky) }
+        var refusal = Classified(prompt.classification)
+        refusal.hint = ClassifierHint.text(for: prompt.classification) { text in
+            if case .jobs? = ClassifiedPrompt(request(text)).answer { true } else { false }
+        }
+        return .refused(refusal)
     }
 
-    private func outcome(_ answer: ScheduleAnswer, _ body: PromptBody) -> Outcome {
+    private func outcome(_ answer: ScheduleAnswer, _ body: PromptBody, isRisky: Bool = false) -> Outcome {
         switch answer {
         case .jobs(let configurations):
-            let allowed = Classification(text: body.prompt, reason: .requestWithTime)
-            return .jobs(configurations.map(\.json), Classified(allowed))
+            var allowed = Classified(Classification(text: body.prompt, reason: .requestWithTime))
+            allowed.isRisky = isRisky
+            return .jobs(configurations.map(\.json), allowed)
         case .refused(let errorResponse):
             return .refused(
                 Classified(text: body.prompt, decision: errorResponse.decision.rawValue, reason: errorResponse.reason))

@@ -127,8 +127,8 @@ struct PromptPipeline {
         return request.has(.promptSizesLast)
     }
 
-    /// Reports a difference if the classifier, which level 1.0 skips, would have rejected the prompt. Only clients of
-    /// level 1.2 use the routes under `/ai`, and at that level the classifier runs first.
+    /// Reports a difference if the mock's classifier, which level 1.0 skips, would have rejected the prompt. Only clients
+    /// of level 1.2 use the routes under `/ai`, and at that level the classifier runs first.
     private func reportSkippedClassifier(_ body: PromptBody) {
         guard request.apiLevel == .v1_0, request.operation.id != Prompts.oldOperation else { return }
         let classified = PromptEngine.classified(body.prompt)
@@ -136,7 +136,7 @@ struct PromptPipeline {
         request.api.differences.note(Difference.apiLevel, .status(422)) {
             Difference(
                 name: Difference.apiLevel, pointer: "/prompt",
-                sentence: "the real server classifies the prompt first and returns 422: \(classified.reason)",
+                sentence: "the real server classifies the prompt first and may return 422: \(classified.reason)",
                 instead: "Use --api-level 1.2, which every client of this route needs.")
         }
     }
@@ -160,11 +160,11 @@ struct PromptPipeline {
 
     /// Read in source: server-behaviour 10.1, row 8.
     private func skipped(_ classified: PromptEngine.Classified) -> HTTPResponse {
-        .failure(
-            [
-                "message": .string("prompt skipped (\(classified.decision)): \(classified.reason)"),
-                "classification": classified.json,
-            ], status: 422)
+        let message = "prompt skipped (\(classified.decision)): \(classified.reason)"
+        var response = HTTPResponse.failure(
+            ["message": .string(message), "classification": classified.json], status: 422)
+        response.notes.hint = classified.hint
+        return response
     }
 
     /// The logged output is the JSON of the response's `providers`, built from the jobs that are already serialised.
@@ -216,6 +216,11 @@ struct PromptPipeline {
             "inputTokens": .int(input), "outputTokens": .int(output), "totalTokens": .int(input + output),
             "durationMs": 0,
         ]
+    }
+
+    /// The prompt, if the user should be warned that the real server may refuse it.
+    func riskyPrompt(_ classified: PromptEngine.Classified?) -> String? {
+        classified?.isRisky == true && !request.call.isFromContractSuite ? classified?.text : nil
     }
 
     var providerAndModel: (JSON, JSON) { (.string(provider), .string(model)) }

@@ -20,7 +20,9 @@ enum PromptScheduling {
                 if let classified { members = JSONObject([(key: "classification", value: classified.json)] + members) }
                 members.append("provider", pipeline.providerAndModel.0)
                 members.append("model", pipeline.providerAndModel.1)
-                return .success(.object(members), status: 201)
+                var response = HTTPResponse.success(.object(members), status: 201)
+                response.notes.riskyPrompt = pipeline.riskyPrompt(classified)
+                return response
             } catch let problem as Problem {
                 let message = "the real server counts the failed prompt and keeps any project created for it"
                 guard request.api.isOnElseReport(.failedSchedulesCount, when: .always, message) else { throw problem }

@@ -23,6 +23,7 @@ enum Prompts {
             if asList, !request.call.isFromContractSuite { request.api.shared.hints.append(levelHint) }
             var response = HTTPResponse.success(
                 asList ? pipeline.list(jobs, body) : pipeline.object(jobs, classified, body))
+            response.notes.riskyPrompt = pipeline.riskyPrompt(classified)
             response.notes.isBeyondTheDocument =
                 request.api.prompts.outcome(body.prompt, timezone: body.timezone) != nil
             return response

@@ -1,0 +1,140 @@
+"""Where a user learns that a classifier may refuse a prompt, or has refused it. `RiskyPromptTests` has the rule."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+import requests
+from support.login import LOGIN
+
+from scheduler0_mock import Server
+
+RISKY = "Retry failed webhooks every 5 minutes"
+REFUSED = "Reconcile payouts daily at 6:15am"
+REWORDING = 'Begin each with "Please", end it with a full stop, and avoid "stop", "cancel" and "remove".'
+SEND = f"""
+import requests
+def send(url, prompt):
+    requests.post(url + "/api/v1/ai/prompt", json={{"prompt": prompt}}, headers={LOGIN}).raise_for_status()
+"""
+
+
+@pytest.fixture
+def world(scheduler0_mock):
+    scheduler0_mock.call("PUT", "test", {"report": True, "options": {"apiLevel": "1.2"}})
+    return scheduler0_mock
+
+
+def send(world, prompt, path="ai/prompt", **fields):
+    body = {"prompt": prompt, "createdBy": "me", **fields}
+    return requests.post(f"{world.url}/api/v1/{path}", json=body, headers=LOGIN, timeout=60)
+
+
+def warnings(world):
+    return [each for each in world.call("GET", "test")["findings"] if each["cause"].startswith("risky-prompt")]
+
+
+def test_one_entry_counts_the_prompts_of_every_route(world):
+    for path in ("ai/prompt", "ai/schedule", "prompt"):
+        assert send(world, f"{RISKY} with token=hush-hush-hush", path).ok
+        assert send(world, f"Please {RISKY}.", path).ok
+    (warning,) = warnings(world)
+    assert (warning["count"], warning["advice"]) == (3, REWORDING)
+    assert f'may refuse prompts that the mock answers, such as "{RISKY} with token=***"' in warning["sentence"]
+
+
+@pytest.mark.parametrize("set_up, fields", [
+    (lambda world: world.settings(api_level="1.0"), {}),
+    (lambda world: world.call("PUT", "prompts", {"answers": [{"prompt": "*", "jobs": [{}]}]}), {}),
+    (lambda world: world.fault("classifier-down"), {}),
+    (lambda world: world.fault("models-fail"), {}),
+    (lambda _: None, {"locale": "fr"}),
+    (lambda _: None, {"path": "ai/prompt/classify"}),
+    (lambda _: None, {"path": "ai/schedule", "executorId": 999}),
+], ids=["level 1.0", "stub", "classifier-down", "models-fail", "locale", "classify", "failed schedule"])
+def test_there_is_no_warning_unless_the_mock_classifies_and_answers(world, set_up, fields):
+    set_up(world)
+    assert send(world, RISKY, **fields).status_code != 422
+    assert not warnings(world)
+
+
+def test_the_contract_suite_gets_no_warning(cli, program):
+    result = cli("exec", "--api-level", "1.2", "--", program, "contract", "--only", "prompts,schedule,prompt-log")
+    assert result.returncode == 0 and "risky-prompt" not in result.stderr, result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("accepted", [[], ["--accept-difference", "risky-prompt"]])
+def test_no_option_of_exec_or_report_fails_on_it(cli, tmp_path, accepted):
+    script = SEND + f"import os; [send(os.environ['SCHEDULER0_BASE_URL'], {RISKY!r}) for _ in range(2)]"
+    gates = ["--fail-on-hazards", "--fail-on-differences", "--strict-requests", "--fail-on-ignored", *accepted]
+    reports = ["--report", "json=run.json", "--report", "junit=run.xml"]
+    result = cli("exec", "--api-level", "1.2", *gates, *reports, "--", sys.executable, "-c", script)
+    assert result.returncode == 0 and result.stderr.count(REWORDING) == 1, result.stderr
+    assert f"may fail in production:\n  risky-prompt (2{', accepted' * bool(accepted)}): " in result.stderr
+    assert "<failure" not in (tmp_path / "run.xml").read_text()
+    assert cli("report", "run.json", "run.json", *gates, "--report", "json=all.json").returncode == 0
+    (finding,) = json.loads((tmp_path / "all.json").read_text())["findings"]
+    assert (finding["count"], finding["severity"]) == (4, "accepted" if accepted else "warning")
+
+
+@pytest.mark.parametrize("options", [["-n", "2"], ["--scheduler0-mock-sweep"]], ids=["xdist", "sweep"])
+def test_no_option_of_pytest_fails_on_it(tmp_path, options):
+    tests = "".join(f"def test_{name}(scheduler0_mock): send(scheduler0_mock.url, {RISKY!r})\n" for name in "ab")
+    (tmp_path / "test_prompts.py").write_text(
+        f"{SEND}import pytest\npytestmark = pytest.mark.scheduler0_mock(api_level='1.2')\n{tests}")
+    gates = ["--scheduler0-mock-strict", "--scheduler0-mock-fail-on-hazards"]
+    result = subprocess.run(
+        [sys.executable, "-m", "pytest", "-W", "error", "-W", "ignore::ResourceWarning", *gates, *options],
+        cwd=tmp_path, capture_output=True, text=True, check=False, timeout=120)
+    assert result.returncode == 0 and result.stdout.count("risky-prompt (2): ") == 1, result.stdout
+
+
+def test_the_servers_log_has_the_warning_and_the_hint():
+    with Server(api_level="1.2") as server:
+        for number in range(12):
+            assert send(server.world(), f"Retry failed webhooks every {number % 6 + 1} minutes").ok
+        assert send(server.world(), REFUSED).status_code == 422
+    first, tenth = [line for line in server.log.splitlines() if "risky-prompt" in line]
+    assert REWORDING in first and "(10 times so far)" in tenth
+    assert "422 for POST /api/v1/ai/prompt: the classifier finds a time but no request" in server.log
+
+
+@pytest.mark.parametrize("path", ["ai/prompt", "ai/schedule", "prompt"])
+def test_a_refused_prompt_has_a_hint_in_the_request_log_and_the_failure_report(world, path):
+    response = send(world, REFUSED, path)
+    assert response.status_code == 422 and "Please" not in response.text
+    hint = world.requests()[-1].hint
+    assert '"Please"' in hint and f"      {hint}" in world.call("GET", "test/summary")["text"].splitlines()
+
+
+@pytest.mark.parametrize("prompt, diagnosis, suggests_please", [
+    (REFUSED, "a time but no request", True),
+    ("Nightly backup at 2am.", "a time but no request", True),
+    ("Reconcile payouts daily at 4", "a time but no request", False),
+    (f"Reconcile payouts {'for us ' * 18}daily at 6:15am", "a time but no request", False),
+    ("The meeting is every Monday at 9am", "a statement", True),
+    ("I like pizza", "no request for a schedule", False),
+    ("Please send the report", "no time", False),
+    ("Stop sending the report every Monday", "a cancellation", False),
+    ("What is due every Monday?", "a question", False),
+    ("Can you explain how cron works?", "a question", False),
+])
+def test_the_hint_fits_the_reason(world, prompt, diagnosis, suggests_please):
+    assert send(world, prompt).status_code == 422
+    hint = world.requests()[-1].hint
+    assert diagnosis in hint and ("Please" in hint) == suggests_please
+    assert send(world, f"Please {prompt.rstrip('.')}.").ok == suggests_please
+
+
+def test_a_stub_or_the_grammar_refuses_without_the_classifiers_hint(world):
+    world.call("PUT", "prompts", {"answers": [{"prompt": "Reconcile*", "decision": "clarify"}]})
+    for prompt in (REFUSED, "Send the report on February 30"):
+        assert send(world, prompt).status_code == 422
+        assert world.requests()[-1].hint is None
+
+
+def test_the_difference_of_level_1_0_says_that_the_real_server_may_refuse(world):
+    world.settings(api_level="1.0")
+    assert send(world, REFUSED).ok
+    assert "may return 422" in next(each for each in world.differences() if each.name == "api-level").sentence
