@@ -2,6 +2,7 @@
 
 import html
 import json
+import textwrap
 
 import pytest
 from support.calls import executor
@@ -15,7 +16,11 @@ PAGE = (
     + "<p>a setting</p>\n" * 999
 )
 TRACEBACK = "Traceback (most recent call last):\n" + '  File "routing.py", line 7, in app\n    await call()\n' * 30
-GROUP = "".join(f"    | {line}\n" for line in (TRACEBACK + "KeyError: 'plan'").splitlines()) + "    +" + "-" * 36
+ERRORS = ["ExceptionGroup: 3 tasks", "KeyError: 'plan'", "ValueError: no seats", "OSError: no disk"]
+GROUP = "".join(
+    textwrap.indent(TRACEBACK + error, "    | " if number else "  | ") + "\n    +----------------\n"
+    for number, error in enumerate(ERRORS)
+)
 NODE = "TypeError: no plan\n" + "    at next (router.js:7:1)\n" * 60
 
 
@@ -23,7 +28,7 @@ NODE = "TypeError: no plan\n" + "    at next (router.js:7:1)\n" * 60
     pytest.param(PAGE, ["KeyError at /due\n'plan'\\u{1b}[2J a setting"], id="page"),
     pytest.param(NODE + "    at the end", ["TypeError: no plan", "at the end"], id="error first"),
     pytest.param(TRACEBACK + "KeyError: 'plan'" + "\n" * 20, ["Traceback", "KeyError: 'plan'"], id="error last"),
-    pytest.param(GROUP.replace("\n", "\r\n"), ["KeyError: 'plan'"], id="exception group"),
+    pytest.param(GROUP.replace("\n", "\r\n"), ERRORS, id="exception group"),
     pytest.param(
         TRACEBACK + "ValidationError: 9 errors\n" + "plan\n  Field required\n" * 9 + "the end",
         ["ValidationError: 9 errors", "the end"], id="error of many lines"),

@@ -72,6 +72,7 @@ def test_no_option_of_exec_or_report_fails_on_it(cli, tmp_path, accepted):
     result = cli("exec", "--api-level", "1.2", *gates, *reports, "--", sys.executable, "-c", script)
     assert result.returncode == 0 and result.stderr.count(REWORDING) == 1, result.stderr
     assert f"may fail in production:\n  risky-prompt (2{', accepted' * bool(accepted)}): " in result.stderr
+    assert "an HTML or JSON report quotes them all" in result.stderr
     assert "<failure" not in (tmp_path / "run.xml").read_text()
     assert cli("report", "run.json", "run.json", *gates, "--report", "json=all.json").returncode == 0
     (finding,) = json.loads((tmp_path / "all.json").read_text())["findings"]
@@ -116,7 +117,9 @@ def test_a_refused_prompt_has_a_hint_in_the_request_log_and_the_failure_report(w
     ("The meeting is every Monday at 9am", "a statement", True),
     ("I like pizza", "no request for a schedule", False),
     ("Please send the report", "no time", False),
-    ("Stop sending the report every Monday", "a cancellation", False),
+    ("Stop sending the report every Monday", "a negation", False),
+    ("Please reconcile invoices that are not paid daily at 6am.", '"not"', False),
+    ("Please back up <b>db</b> nightly at 2am.", "without code or markup", False),
     ("What is due every Monday?", "a question", False),
     ("Can you explain how cron works?", "a question", False),
 ])

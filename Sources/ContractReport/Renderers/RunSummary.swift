@@ -46,6 +46,7 @@ package struct RunSummary: Sendable {
             }
             if let advice = text.advice { lines.append("    \(advice)") }
             if let source = finding.source { lines.append("    first in \(PlainText.oneLine(source))") }
+            if finding.isRiskyPrompt, finding.count > 1 { lines.append("    an HTML or JSON report quotes them all") }
             if finding.severity == .violation, let name = finding.name {
                 lines.append("    to accept it: --accept-difference \(PlainText.oneLine(name))")
             }

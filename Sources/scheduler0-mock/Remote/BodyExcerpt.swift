@@ -5,6 +5,7 @@ enum BodyExcerpt {
     private static let pageCharacters = 300
     /// A body of up to this many rows is printed whole.
     private static let maximumRows = 40
+    private static let startRows = 4
     private static let entities = [
         ("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#34;", "\""), ("&#x27;", "'"), ("&#39;", "'"),
         ("&nbsp;", " "),
@@ -17,10 +18,11 @@ enum BodyExcerpt {
         let wrapped = lines.map { Terminal.wrapped(String($0), to: width) }
         guard wrapped.joined().count > maximumRows else { return nil }
         guard let page = Page(body) else {
-            return excerpt(of: wrapped, exceptionAt: exceptionIndex(in: lines))
+            return excerpt(of: wrapped, exceptionsAt: exceptionIndices(in: lines))
         }
         var parts = PlainText.short(page.summary, pageCharacters).split(separator: "\n").map(String.init)
-        if let exception = page.exception, !parts.contains(where: { $0.contains(exception) }) {
+        if let exception = page.exception, !parts.contains(where: { $0.contains(exception) || exception.hasSuffix($0) })
+        {
             parts.append(PlainText.short(exception, pageCharacters))
         }
         return parts.flatMap { Terminal.wrapped(PlainText.oneLine($0), to: width) }
@@ -29,28 +31,30 @@ enum BodyExcerpt {
     /// An HTML page's title, and on a second line its visible text. It is nil for any other body.
     static func text(ofPage body: String) -> String? { Page(body)?.summary }
 
-    /// The first and the last rows, because most languages print an error first and Python prints it last. A long
-    /// exception keeps its start too.
-    private static func excerpt(of lines: [[String]], exceptionAt exception: Int?) -> [String] {
+    /// The first and the last rows, because most languages print an error first and Python prints it last. Of a chain or
+    /// a group, the first exception and the last three keep a row each, and a long last one keeps its start.
+    private static func excerpt(of lines: [[String]], exceptionsAt exceptions: [Int]) -> [String] {
         let rows = Array(lines.joined())
         let filled = rows.indices.filter { !rows[$0].allSatisfy(\.isWhitespace) }
-        let exceptionRow = exception.map { lines[..<$0].joined().count } ?? rows.count
-        let share = Terminal.maximumRows / 3
-        var kept = Set(filled.prefix(share)).union(filled.drop { $0 < exceptionRow }.prefix(share))
+        let starts = (exceptions.prefix(1) + exceptions.suffix(3)).map { lines[..<$0].joined().count }
+        let lastException = filled.drop { $0 < starts.last ?? rows.count }
+        var kept = Set(filled.prefix(startRows) + starts + lastException.prefix(startRows))
         for row in filled.reversed() where kept.count < Terminal.maximumRows { kept.insert(row) }
         return filled.indices.compactMap { index in
             kept.contains(filled[index]) ? rows[filled[index]] : kept.contains(filled[index - 1]) ? "…" : nil
         }
     }
 
-    /// The line after the last frame of a Python traceback. A frame's source lines are indented further than the frame.
-    private static func exceptionIndex(in lines: [Substring]) -> Int? {
-        func margin(_ line: Substring) -> Substring { line.prefix { $0 == " " || $0 == "|" } }
-        guard let frame = lines.lastIndex(where: { $0.dropFirst(margin($0).count).hasPrefix("File \"") }) else {
-            return nil
-        }
-        return lines[frame...].firstIndex {
-            margin($0).count < margin(lines[frame]).count && !$0.allSatisfy(\.isWhitespace)
+    /// The line after the last frame of each Python traceback. It is indented less than the frame.
+    private static func exceptionIndices(in lines: [Substring]) -> [Int] {
+        var frameMargin = 0
+        return lines.indices.filter { index in
+            let margin = lines[index].prefix { $0 == " " || $0 == "|" }.count
+            let text = lines[index].dropFirst(margin)
+            if text.hasPrefix("File \"") { frameMargin = margin }
+            guard margin < frameMargin, !text.isEmpty else { return false }
+            frameMargin = 0
+            return true
         }
     }
 
@@ -78,7 +82,7 @@ enum BodyExcerpt {
 
         var exception: String? {
             let lines = unescaped(visible).split(whereSeparator: \.isNewline)
-            return exceptionIndex(in: lines).map {
+            return exceptionIndices(in: lines).last.map {
                 lines[$0].split(whereSeparator: \.isWhitespace).joined(separator: " ")
             }
         }

@@ -12,15 +12,15 @@ enum ClassifierHint {
             let polite = "Please \(trimmed)\(trimmed.hasSuffix(".") ? "" : ".")"
             return polite.utf8.count <= PromptBody.longestPrompt && isAnswered(polite)
                 ? "write a command that begins with \"Please\" and ends with a full stop"
-                : "write a command with a common verb and an exact time, \(example)"
+                : "write a command without code or markup, with a common verb and an exact time, \(example)"
         }
         return switch refusal.reason {
         case .requestWithTime: nil
         case .informationalQuestion, .informationalRequest:
             "the classifier takes the prompt for a question; ask for something to be scheduled, \(example)"
         case .negated:
-            "the classifier takes the prompt for a cancellation; say what should happen, without a word such as "
-                + "\"don't\", \"stop\", \"cancel\", \"remove\", \"skip\" or \"pause\""
+            "the classifier takes the prompt for a negation; say what should happen, without a word such as "
+                + "\"not\", \"don't\", \"stop\", \"cancel\", \"remove\", \"skip\" or \"pause\""
         case .requestWithoutTime: "the classifier finds no time in the prompt; add one, \(example)"
         case .declarative: "the classifier takes the prompt for a statement; \(rewording)"
         case .timeWithoutRequest: "the classifier finds a time but no request in the prompt; \(rewording)"
