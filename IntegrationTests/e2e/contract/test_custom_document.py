@@ -132,6 +132,20 @@ def test_an_update_may_change_a_field_that_records_it_or_follows_from_it(contrac
 
 
 @pytest.mark.slow
+def test_a_version_may_grow_only_if_an_update_changes_a_value(contract):
+    history = {}
+
+    def changes(_, row):
+        states = history.setdefault(row["id"], [row["archived"]])
+        states += [row["archived"]] * (states[-1] != row["archived"])
+        return len(states)
+
+    # The stand-in ignores a version that is sent, so the schema allows none that the suite would guess.
+    result = contract("credentials", changes, kind="Credential", in_update={"type": "integer", "minimum": 100})
+    assert result.returncode == 0 and "not checked: credentials.extra" in result.stdout, result.stdout
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("old, new, values", [
     ("fast", "default", '"fast" to "default"'),
     ({"password": "hush-hush-1"}, {"password": "hush-hush-2"}, "*** to ***"),
@@ -205,9 +219,10 @@ def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
     ("isolation", lambda writes: list(range(writes.count("POST /jobs")))),
     ("isolation", lambda writes: {f"job {id}": "daily" for id in range(writes.count("POST /jobs"))}),
     ("isolation", lambda writes: "POST /executors" in writes),
+    ("isolation", lambda writes: ["local"] * ("POST /executors" in writes)),
     ("prompt-log", lambda writes: writes.count("POST /ai/prompt")),
     ("prompt-log", lambda writes: writes.count("refused POST /ai/prompt")),
-], ids=["count", "list", "map", "flag", "prompts", "refused prompts"])
+], ids=["count", "list", "map", "flag", "distinct values", "prompts", "refused prompts"])
 def test_a_slow_clock_hides_no_leak(contract, only, leak):
     result = contract(only, summary=lambda writes: {"uptime": minutes(writes), "rows": leak(writes)})
     assert result.returncode == 1 and "another one writes, found that rows changed" in result.stdout, result.stdout

@@ -116,7 +116,7 @@ struct Comparison: Sendable {
 
     func customValues(in value: JSON) -> CustomValues {
         if CallStack.isLow { return CallStack.extended { customValues(in: value) } }
-        if let elements = value.arrayValue { return CustomValues(elements.map(element.customValues)) }
+        if let elements = value.arrayValue { return CustomValues(list: name, elements.map(element.customValues)) }
         guard let object = value.objectValue else {
             return isCustom && !value.isUnset ? CustomValues(name, [meaning(of: value).text]) : CustomValues([])
         }

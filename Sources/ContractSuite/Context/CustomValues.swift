@@ -4,22 +4,33 @@ import Synchronization
 /// The values in one reading that only the user's document describes, by their ``Comparison/name``.
 struct CustomValues: Sendable {
     private var texts: [String: [String]] = [:]
+    /// The number of entries in the lists of each name.
+    private var lengths: [String: Int] = [:]
 
     init(_ name: String, _ values: [String]) { texts = [name: values] }
 
     init(_ parts: [CustomValues]) {
-        for part in parts { texts.merge(part.texts, uniquingKeysWith: +) }
+        for part in parts {
+            texts.merge(part.texts, uniquingKeysWith: +)
+            lengths.merge(part.lengths, uniquingKeysWith: +)
+        }
+    }
+
+    init(list name: String, _ entries: [CustomValues]) {
+        self.init(entries)
+        lengths[name, default: 0] += entries.count
     }
 
     func namesChanged(since old: CustomValues) -> Set<String> {
         Set(texts.keys).union(old.texts.keys).filter { texts[$0]?.sorted() != old.texts[$0]?.sorted() }
     }
 
-    /// The names of the changed values that are flags, or that have gained a text with this mark.
-    fileprivate func flagsAndMarkedNames(since old: CustomValues, mark: String) -> Set<String> {
+    /// The names of the changed values that are flags or longer lists, or that have gained a text with this mark.
+    fileprivate func namesUnlikeClocks(since old: CustomValues, mark: String) -> Set<String> {
         namesChanged(since: old).filter { name in
             let (before, after) = (Set(old.texts[name] ?? []), Set(texts[name] ?? []))
-            return before.union(after) == ["true"] || after.subtracting(before).contains { $0.contains(mark) }
+            return before.union(after) == ["true"] || lengths[name, default: 0] > old.lengths[name, default: 0]
+                || after.subtracting(before).contains { $0.contains(mark) }
         }
     }
 }
@@ -52,15 +63,15 @@ extension TestContext {
     /// Returns the changed custom values that do not follow another account's further writes, such as an uptime in
     /// minutes, and lists them as not checked.
     ///
-    /// A flag is never among them, because no further write could show that it follows. Nor is the name of a row that
-    /// the suite has created.
+    /// A flag or a list that has grown is never among them, because it can leak and still not follow, as a set of
+    /// distinct values does. Nor is the name of a row that the suite has created.
     func slowlyChangingNames(
         from old: CustomValues, to new: CustomValues, write: () async throws -> Void,
         _ read: () async throws -> CustomValues
     ) async throws -> Set<String> {
         let ignored = recorder.state.withLock { $0.changesByItself.filter(\.value).keys }
         let changed = new.namesChanged(since: old).subtracting(ignored)
-        let leaks = new.flagsAndMarkedNames(since: old, mark: recorder.runMark)
+        let leaks = new.namesUnlikeClocks(since: old, mark: recorder.runMark)
         var following = changed.subtracting(leaks)
         // A clock can tick during one wait, but it is too slow to tick in the next one too.
         for _ in 1...2 where !following.isEmpty {

@@ -67,9 +67,9 @@ enum IsolationScenario {
         try await test.check("an account can add rows of every kind") { try await addRows(fixture, job, test) }
         try await bystander?.checkThatNothingChanged(by: "rows") {
             let fixture = try await JobFixture(test)
-            let job = try test.require(await test.made(by: test.client, [fixture.job(data: "more")]).first, "a job")
-            _ = try await webhookExecutor(test)
-            try await addRows(fixture, job.id, test)
+            let jobs = try await test.made(by: test.client, [fixture.job(data: test.unique())])
+            _ = try await webhookExecutor(calling: "\(TestContext.deadURL)/\(test.unique())", test)
+            try await addRows(fixture, test.require(jobs.first, "a job").id, test)
         }
     }
 
@@ -85,10 +85,9 @@ enum IsolationScenario {
         _ = try? await test.unrecorded.totalAndLog(of: .failed)
     }
 
-    private static func webhookExecutor(_ test: TestContext) async throws -> Int64 {
+    private static func webhookExecutor(calling url: String, _ test: TestContext) async throws -> Int64 {
         let executor = ExecutorCreate(
-            name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: TestContext.deadURL,
-            webhookMethod: "POST")
+            name: test.unique(), type: .webhookURL, createdBy: test.author, webhookURL: url, webhookMethod: "POST")
         return try await test.client.createExecutor(executor).id
     }
 
@@ -122,7 +121,8 @@ enum IsolationScenario {
                 about: .ownRows)
         }
         try await test.check("another account's executor cannot be invoked", "testInvokeExecutor") {
-            try await expectRejection(send("POST", "/executors/\(webhookExecutor(test))/test-invoke", [:]))
+            let executor = try await webhookExecutor(calling: TestContext.deadURL, test)
+            try await expectRejection(send("POST", "/executors/\(executor)/test-invoke", [:]))
         }
         try await test.check("another account's log cannot be cleaned up", "cleanupOldExecutionLogs") {
             let body: JSON = ["accountId": .string(String(test.home.account)), "retentionMonths": 1]

@@ -30,7 +30,8 @@ enum PromptLogScenario {
                 answered.totalTokens, answered.inputTokens + answered.outputTokens, "total_tokens")
         }
         try await bystander?.checkThatNothingChanged(by: "prompts") {
-            _ = try await client.createJobsFromPrompt(PromptRequest(prompt: PromptScenario.sentence))
+            _ = try await client.createJobsFromPrompt(
+                PromptRequest(prompt: "Remind me to read \(test.unique()) every day at 7am"))
             try await test.refused(422) { () throws(Scheduler0Error) in
                 try await client.createJobsFromPrompt(PromptRequest(prompt: "What is \(test.unique())?"))
             }

@@ -67,7 +67,11 @@ struct SuccessfulUpdate: Sendable {
 
     /// Restores the fields that the update has named, and the built-in ones that it has cleared.
     private var undoing: JSONObject {
-        var undo = JSONObject(body.map { ($0.key, before.field($0.key).isUnset ? $0.value : before.field($0.key)) })
+        var undo = body
+        for (field, value) in body {
+            // An update cannot unset a value, other than a flag.
+            undo[field] = !before.field(field).isUnset ? before[field] : value == true ? false : value
+        }
         for field in comparison.changedFields(from: before, to: after)
         where after.field(field).isUnset && !comparison[field].isCustom && test.isSettable(field, at: path) {
             undo[field] = before[field]
