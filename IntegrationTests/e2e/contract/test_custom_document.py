@@ -206,8 +206,9 @@ def minutes(writes):
     ("isolation", minutes),
     ("isolation", lambda writes: f"{7 + minutes(writes)} min"),
     ("isolation", lambda writes: minutes(writes) * (1 + int(time.monotonic() / 13))),
+    ("isolation", lambda writes: ["Monday, UTC", "Tuesday, UTC"][minutes(writes)]),
     ("prompt-log", minutes),
-], ids=["number", "text", "every 13 s", "beside prompts"])
+], ids=["number", "text", "every 13 s", "word", "beside prompts"])
 def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
     result = contract(only, summary=lambda writes: {"uptime": uptime(writes)})
     assert result.returncode == 0 and "not checked: getSummary.uptime, which" in result.stdout, result.stdout
@@ -220,9 +221,10 @@ def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
     ("isolation", lambda writes: {f"job {id}": "daily" for id in range(writes.count("POST /jobs"))}),
     ("isolation", lambda writes: "POST /executors" in writes),
     ("isolation", lambda writes: ["local"] * ("POST /executors" in writes)),
+    ("isolation", lambda writes: "local" * ("POST /executors" in writes)),
     ("prompt-log", lambda writes: writes.count("POST /ai/prompt")),
     ("prompt-log", lambda writes: writes.count("refused POST /ai/prompt")),
-], ids=["count", "list", "map", "flag", "distinct values", "prompts", "refused prompts"])
+], ids=["count", "list", "map", "flag", "distinct values", "latest value", "prompts", "refused prompts"])
 def test_a_slow_clock_hides_no_leak(contract, only, leak):
     result = contract(only, summary=lambda writes: {"uptime": minutes(writes), "rows": leak(writes)})
     assert result.returncode == 1 and "another one writes, found that rows changed" in result.stdout, result.stdout
