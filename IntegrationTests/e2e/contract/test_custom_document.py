@@ -103,7 +103,7 @@ def test_a_write_that_changes_a_custom_field_fails(contract, only, extra):
 
 @pytest.mark.parametrize("only, extra, reason", [
     ("consistency", updates, "the server sets at an update"),
-    slow("projects,consistency,isolation,side-effects", lambda *_: int(time.time()), "changes without a write"),
+    slow("projects,consistency,isolation,side-effects", lambda *_: time.time(), "changes without a write"),
     slow("side-effects", lambda writes, _: 9 - deleted_jobs(writes), "may follow from other rows"),
     slow("side-effects", lambda writes, _: {"jobs": 9 - deleted_jobs(writes)}, "may follow from other rows"),
     slow("projects,consistency", lambda _, row: len(row["description"]), "the server sets at an update"),
