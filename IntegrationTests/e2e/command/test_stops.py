@@ -1,6 +1,7 @@
 """Every long-running command, with every way to stop it."""
 
 import contextlib
+import ctypes
 import fcntl
 import json
 import os
@@ -238,6 +239,43 @@ def test_ctrl_c_ends_the_calling_script(start, name):
     loop = ["bash", "-c", 'for round in 1 2; do touch $round; "$@"; done', "bash"]
     ctrl_c(running := start(name, "--", "sh", "-c", "echo begun >/dev/tty; exec sleep 90", shell=loop).until("begun"))
     assert running.exit_code() == -signal.SIGINT and os.listdir() == ["1"]
+
+
+def signal_thread(process):
+    """The ID of the thread that waits for signals. It is the only one that blocks some signals, but not SIGINT."""
+    for thread in Path(f"/proc/{process.pid}/task").iterdir():
+        with contextlib.suppress(OSError):  # Another thread has just ended.
+            blocked = int((thread / "status").read_text().split("SigBlk:")[1].split()[0], 16)
+            if blocked and not blocked & 1 << (signal.SIGINT - 1):
+                return int(thread.name)
+    raise AssertionError("no thread waits for signals")
+
+
+@contextlib.contextmanager
+def held(thread):
+    """Keeps one thread from running, as a busy machine can."""
+    seize, interrupt, detach, any_thread = 0x4206, 0x4207, 17, 0x40000000
+
+    def ptrace(request):
+        return ctypes.CDLL(None).ptrace(request, thread, None, None) == 0
+
+    assert ptrace(seize) and ptrace(interrupt), "this test needs ptrace"
+    os.waitpid(thread, any_thread)
+    try:
+        yield
+    finally:
+        if not ptrace(detach):  # The program has ended.
+            os.waitpid(thread, any_thread)
+
+
+@pytest.mark.parametrize(("stop", "code"), [(ctrl_c, -signal.SIGINT), (timeout, 143)])
+def test_a_stop_that_ends_the_command_first_is_not_missed(start, stop, code):
+    running = start("exec", REPORT, "--", "sh", "-c", "echo begun; exec sleep 90").until("begun")
+    with held(signal_thread(running.process)):
+        stop(running)
+        time.sleep(0.5)
+    assert running.exit_code() == code
+    assert json.loads(Path("report.json").read_text())["interrupted"]
 
 
 def test_a_program_that_sends_sigint_sees_the_exit_code(start):

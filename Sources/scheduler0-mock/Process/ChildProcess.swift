@@ -78,9 +78,11 @@ struct ChildProcess {
                 kill(group == processID ? -group : processID, request.signal)
             }
         }
-        defer { StopRequest.postpone(includingQuit: true) }
         var status: Int32 = 0
         while waitpid(processID, &status, 0) < 0, errno == EINTR {}
+        StopRequest.postpone(includingQuit: true)
+        // A signal to the whole group can end the child before this program has handled it.
+        if status != 0 { StopRequest.catchUp() }
         return Self.exitCode(status)
     }
 

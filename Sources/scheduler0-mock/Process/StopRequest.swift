@@ -28,6 +28,10 @@ struct StopRequest: Sendable {
     /// `timeout` and `npm run` deliver one stop twice, milliseconds apart.
     private static let moment = Duration.milliseconds(400)
     private static let state = Mutex(State())
+    /// The program sends this signal to itself in `catchUp`. Its number is higher than those of `signals`, so the
+    /// thread receives it after them.
+    private static let marker = SIGURG
+    private static let markerReceived = DispatchSemaphore(value: 0)
 
     /// The last request that a handler has received.
     static var latest: StopRequest? { state.withLock { $0.latest } }
@@ -35,9 +39,17 @@ struct StopRequest: Sendable {
     /// Call this before any other thread exists, so that all threads inherit the blocked signals.
     static func listen() {
         ignoreBrokenPipes()
-        var blocked = signalSet(signals)
+        var blocked = signalSet(signals + [marker])
         pthread_sigmask(SIG_BLOCK, &blocked, nil)
+        keepWhileBlocked(marker)
         DispatchQueue(label: "signals").async { while true { next()?.deliver() } }
+    }
+
+    /// Waits until the thread has handled the signals that have already arrived. The limit prevents a hang on a system
+    /// that loses the marker.
+    static func catchUp() {
+        kill(getpid(), marker)
+        _ = markerReceived.wait(timeout: .now() + .seconds(10))
     }
 
     /// From now on a request calls `handler`, and no longer ends the process. If an earlier handler has received one,
@@ -98,9 +110,9 @@ struct StopRequest: Sendable {
         pthread_sigmask(SIG_BLOCK, &own, nil)
     }
 
-    /// Waits for a signal. Returns nil if the wait was interrupted, as by Ctrl-Z.
+    /// Waits for a signal. Returns nil for the marker, and if the wait was interrupted, as by Ctrl-Z.
     private static func next() -> StopRequest? {
-        var awaited = signalSet(signals)
+        var awaited = signalSet(signals + [marker])
         #if canImport(Glibc)
             var details = siginfo_t()
             let signal = sigwaitinfo(&awaited, &details)
@@ -111,7 +123,8 @@ struct StopRequest: Sendable {
             sigwait(&awaited, &signal)
             let isFromTerminal = (signal == SIGINT || signal == SIGQUIT) && isatty(STDIN_FILENO) == 1
         #endif
-        guard signal > 0 else { return nil }
+        if signal == marker { markerReceived.signal() }
+        guard signals.contains(signal) else { return nil }
         // A terminal that is closed signals only its first process.
         let isOnlyForUs = signal == SIGHUP && getsid(0) == getpid()
         return StopRequest(signal: signal, hasReachedGroup: isFromTerminal && !isOnlyForUs)
@@ -127,6 +140,9 @@ func signalSet(_ signals: [Int32]) -> sigset_t {
 
 /// A reader that leaves, as in `serve | head -1`, is no request to stop. SwiftNIO does this too, but only on Linux.
 private func ignoreBrokenPipes() { signal(SIGPIPE, SIG_IGN) }
+
+/// macOS discards a signal that is ignored by default, even if it is blocked, unless it has a handler.
+private func keepWhileBlocked(_ number: Int32) { signal(number) { _ in } }
 
 private func isIgnored(_ number: Int32) -> Bool {
     let action = signal(number, SIG_IGN)
