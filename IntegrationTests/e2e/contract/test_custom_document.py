@@ -208,7 +208,8 @@ def minutes(writes):
     ("isolation", lambda writes: minutes(writes) * (1 + int(time.monotonic() / 13))),
     ("isolation", lambda writes: ["Monday, UTC", "Tuesday, UTC"][minutes(writes)]),
     ("prompt-log", minutes),
-], ids=["number", "text", "every 13 s", "word", "beside prompts"])
+    ("prompt-log", lambda writes: ["running", "success"][minutes(writes)]),
+], ids=["number", "text", "every 13 s", "word", "beside prompts", "status beside prompts"])
 def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
     result = contract(only, summary=lambda writes: {"uptime": uptime(writes)})
     assert result.returncode == 0 and "not checked: getSummary.uptime, which" in result.stdout, result.stdout
@@ -224,7 +225,14 @@ def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
     ("isolation", lambda writes: "local" * ("POST /executors" in writes)),
     ("prompt-log", lambda writes: writes.count("POST /ai/prompt")),
     ("prompt-log", lambda writes: writes.count("refused POST /ai/prompt")),
-], ids=["count", "list", "map", "flag", "distinct values", "latest value", "prompts", "refused prompts"])
+    ("isolation", lambda writes: "isolation-..." * ("POST /executors" in writes)),
+    ("isolation", lambda writes: "127.0.0.1" * ("POST /executors" in writes)),
+    ("prompt-log", lambda writes: "Remind me to..." * ("POST /ai/prompt" in writes)),
+    ("prompt-log", lambda writes: "platform" * ("POST /ai/prompt" in writes)),
+], ids=[
+    "count", "list", "map", "flag", "distinct values", "latest value", "prompts", "refused prompts",
+    "shortened name", "host", "shortened prompt", "provider",
+])
 def test_a_slow_clock_hides_no_leak(contract, only, leak):
     result = contract(only, summary=lambda writes: {"uptime": minutes(writes), "rows": leak(writes)})
     assert result.returncode == 1 and "another one writes, found that rows changed" in result.stdout, result.stdout

@@ -14,6 +14,7 @@ extension TestContext {
     ) async throws -> Set<String> {
         let ignored = recorder.state.withLock { $0.changesByItself.filter(\.value).keys }
         let changed = new.namesChanged(since: old).subtracting(ignored)
+        if changed.isEmpty { return [] }
         let leaks = new.namesUnlikeClocks(since: old, mark: recorder.runMark, rowTexts: await textsOfRows())
         var following = changed.subtracting(leaks)
         // A clock can tick during one wait, but it is too slow to tick in the next one too.
@@ -36,13 +37,18 @@ extension TestContext {
         return slow
     }
 
-    /// The texts of the home account's rows, without dates and without those so short that a clock could have them.
+    /// The texts of the home account's rows and prompts, without dates and without those so short that a clock could
+    /// have them. The start of each counts too, because a server may shorten a text or show only a URL's host.
     private func textsOfRows() async -> Set<String> {
         let reader = RowReader(recorder: recorder, account: String(home.account), timeout: options.timeout)
         var values: [JSON] = []
         for collection in ["projects", "executors", "jobs"] {
             values += (await reader.list(collection) ?? []).flatMap { $0.objectValue?.map(\.value) ?? [] }
         }
-        return Set(values.filter { $0.instant == nil }.compactMap(\.stringValue).filter { $0.count >= 3 })
+        for entry in await reader.get("/prompt-requests")?.data["requests"]?.arrayValue ?? [] {
+            values += ["prompt", "provider", "model"].map(entry.field)
+        }
+        let texts = values.filter { $0.instant == nil }.compactMap(\.stringValue).filter { $0.count >= 3 }
+        return Set(texts + texts.map { String($0.trimmingPrefix("http://").prefix(8)) })
     }
 }
