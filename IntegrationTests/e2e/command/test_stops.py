@@ -46,6 +46,20 @@ class Running:
             self.output += self.terminal.read(65536)
         return self
 
+    def until_asleep(self):
+        """Waits until the terminal's processes all sleep. A shell or `timeout` that is starting can lose a signal."""
+        while self.process.poll() is None and set(self.states()) != {"S"}:
+            time.sleep(0.01)
+        return self
+
+    def states(self):
+        for process in filter(str.isdigit, os.listdir("/proc")):
+            with contextlib.suppress(OSError):  # That process has just ended.
+                stat = Path("/proc", process, "stat").read_bytes()
+                state, _, _, session = stat.rpartition(b")")[2].decode().split()[:4]
+                if int(session) == self.process.pid:
+                    yield state
+
     def exit_code(self):
         with contextlib.suppress(OSError):
             while not self.terminal.closed and self.terminal.read(65536):
@@ -224,13 +238,13 @@ sys.exit(len(signals))
 
 @pytest.mark.parametrize("prefix", [[], ["setsid", "--wait"]], ids=["plain", "own-group"])
 def test_one_ctrl_c_reaches_the_command_once_and_its_own_code_is_passed_on(start, prefix):
-    ctrl_c(running := start("exec", "--", *prefix, sys.executable, "-c", COUNTER).until("begun"))
+    ctrl_c(running := start("exec", "--", *prefix, sys.executable, "-c", COUNTER).until("begun").until_asleep())
     assert running.exit_code() == 1
 
 
 def test_ctrl_c_reaches_a_command_under_timeout(start):
     command = ["timeout", "100", "sh", "-c", "echo begun; sleep 90; touch finished"]
-    ctrl_c(running := start("exec", "--", *command).until("begun"))
+    ctrl_c(running := start("exec", "--", *command).until("begun").until_asleep())
     assert running.exit_code() != 0 and os.listdir() == []
 
 
@@ -270,7 +284,7 @@ def held(thread):
 
 @pytest.mark.parametrize(("stop", "code"), [(ctrl_c, -signal.SIGINT), (timeout, 143)])
 def test_a_stop_that_ends_the_command_first_is_not_missed(start, stop, code):
-    running = start("exec", REPORT, "--", "sh", "-c", "echo begun; exec sleep 90").until("begun")
+    running = start("exec", REPORT, "--", "sh", "-c", "echo begun; exec sleep 90").until("begun").until_asleep()
     with held(signal_thread(running.process)):
         stop(running)
         time.sleep(0.5)
