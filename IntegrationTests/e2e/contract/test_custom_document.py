@@ -38,6 +38,8 @@ def contract(tmp_path):
         writes, collection = [], f"{kind.lower()}s"
 
         def respond(request):
+            if request.path == "/prompt-requests":  # A server need not have this deprecated path.
+                return replace(request, target="/api/v1/absent").send(url)
             is_summary = request.path == "/summary"
             response = (replace(request, target="/api/v1/executions/totals") if is_summary else request).send(url)
             if request.method != "GET":

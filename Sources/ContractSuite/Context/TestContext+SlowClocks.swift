@@ -45,7 +45,7 @@ extension TestContext {
         for collection in ["projects", "executors", "jobs"] {
             values += (await reader.list(collection) ?? []).flatMap { $0.objectValue?.map(\.value) ?? [] }
         }
-        for entry in await reader.get("/prompt-requests")?.data["requests"]?.arrayValue ?? [] {
+        for entry in await reader.get("/ai/prompt-requests")?.data["requests"]?.arrayValue ?? [] {
             values += ["prompt", "provider", "model"].map(entry.field)
         }
         let texts = values.filter { $0.instant == nil }.compactMap(\.stringValue).filter { $0.count >= 3 }
