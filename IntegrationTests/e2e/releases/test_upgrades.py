@@ -202,11 +202,10 @@ def test_a_released_recording_replays(cli, file):
 
 
 @each_file("recordings/restart.json")
-def test_the_revision_of_recordings_has_risen_unless_no_response_has_changed(scheduler0_mock, file):
+def test_the_revision_of_recordings_has_risen(scheduler0_mock, file):
     """A recording of the current revision is replayed without excuses."""
-    has_same_responses = file.parents[1].name == "48a156d"
     released, current = json.loads(file.read_text())["revision"], scheduler0_mock.call("GET", "recording")["revision"]
-    assert released == current if has_same_responses else released < current
+    assert released < current
 
 
 @pytest.mark.parametrize("name, has_prompts", [("test_hours-1-2", True), ("test_manual_runs-server", False)])

@@ -53,3 +53,20 @@ def test_hours_without_an_executor(scheduler0_mock, profile):
     scheduler0_mock.settings(profile=profile)
     send(scheduler0_mock, ["ai/schedule"], executorId=999)
     read_usage(scheduler0_mock)
+
+
+@pytest.mark.parametrize("level", ["1.0", "1.2"])
+def test_digits_and_hints(scheduler0_mock, level):
+    scheduler0_mock.settings(api_level=level)
+    for prompt in (
+        "Remind me to pay invoice 0042 tomorrow",
+        "Remind me to pay invoice 0042 tomorrow at 3pm",
+        "Please delete completed jobs every day at 2am.",
+        "Please summarize new tickets every day at 9am.",
+    ):
+        for path in ("prompt", "ai/prompt", "ai/schedule"):
+            api(scheduler0_mock, "POST", path, {**JOB, "prompt": prompt})
+        with suppress(MockError):
+            scheduler0_mock.call("POST", "sentence", {"text": prompt})
+    scheduler0_mock.requests()
+    read_usage(scheduler0_mock)

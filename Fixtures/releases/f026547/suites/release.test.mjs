@@ -1,0 +1,12 @@
+// A user's tests, written for the Node package 0.9.2. Never edit this file.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { newWorld } from "scheduler0-mock";
+
+test("a week", async (t) => {
+  const world = await newWorld(t);
+  await world.call("POST", "jobs", { spec: "0 0 9 * * *", startDate: "2026-01-01T09:00:00Z" });
+  for (const _ of [1, 2]) await world.call("POST", "jobs/1/run");
+  assert.equal((await world.advance("7d")).succeeded, 7);
+  assert.match((await world.call("GET", "test/summary")).text, /job 1: lastExecutionDateTime/);
+});
