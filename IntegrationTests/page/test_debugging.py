@@ -45,8 +45,10 @@ class DebuggingTests(InBrowser):
 
     def test_a_pending_webhook_is_shown_and_then_its_exact_response(self):
         resume, page = self.paused_handler(), self.live()
+        row = page.locator(".job").bounding_box()
         page.click("[data-move=next]")
         expect(page.locator("#pending")).to_contain_text("#1 tea at http://127.0.0.1")
+        self.assertEqual(page.locator(".job").bounding_box(), row)
         expect(page.locator("#jobs")).to_contain_text("Being handled")
         resume.set()
         expect(page.locator("#pending")).to_be_hidden()

@@ -140,14 +140,14 @@ class InspectionTests(InBrowser):
         page = self.live("#zone=UTC", **LAPTOP)
         expect(page.locator("#quota")).to_be_hidden()
         page.click("[data-move=P1D]")
-        expect(page.locator("#say")).to_contain_text("Ran 10 runs,the quota stopped 3 jobs")
+        expect(page.locator("#say")).to_contain_text("Ran 10 runs, the quota stopped 3 jobs")
         # Whoever comes later sees it too.
         page = self.live("#zone=UTC", **PHONE)
         expect(page.locator("#quota")).to_contain_text("stopped 3 jobs of account 123 on Thu 1 Jan 12:00")
         expect(page.locator("#lift")).to_be_in_viewport()
         page.click("#lift")
         expect(page.locator("#quota")).to_be_hidden()
-        expect(page.locator("#say")).to_have_text("The quota is lifted: 3 jobs restarted")
+        expect(page.locator("#note")).to_have_text("The quota is lifted: 3 jobs restarted")
         self.assertEqual(self.world.call("POST", "clock/advance", {"by": "PT1H", "dryRun": True})["fired"], 3)
 
     def test_data_is_listed_as_text_and_without_secrets(self):

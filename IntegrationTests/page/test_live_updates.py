@@ -8,9 +8,6 @@ from support import KEY, Server
 from test_page import InBrowser
 
 SELECTION = "getSelection().toString()"
-OVERFLOWING = """[...document.querySelectorAll("#clock > div, #say")]
-    .filter(box => box.scrollWidth > box.clientWidth + 1 || box.scrollHeight > box.clientHeight + 4)
-    .map(box => box.id || box.className)"""
 
 
 class Login(BaseHTTPRequestHandler):
@@ -73,17 +70,3 @@ class LiveUpdateTests(InBrowser):
         page = self.live("#open=delivery-2")
         expect(page.locator("#list")).to_contain_text("Redirect, 200")
         expect(page.locator("#details")).to_contain_text(f"Redirected with 302 to {url}/login, as GET")
-
-    def test_a_long_note_covers_nothing_in_the_header(self):
-        self.world.call("PUT", "sinks/quickstart", {"answers": [{"status": 500}]})
-        page = self.live()
-        for width in (1920, 1366, 1100, 900):
-            page.set_viewport_size({"width": width, "height": 768})
-            before = page.locator("#buttons button").first.bounding_box()
-            for _ in range(2):
-                page.evaluate("run(state.jobs[0])")
-            expect(page.locator("#say")).to_contain_text("will look like a repeat")
-            self.assertEqual(page.locator("#buttons button").first.bounding_box(), before)
-            self.assertEqual(page.evaluate(OVERFLOWING), [])
-            page.reload()
-            expect(page.locator("#link")).to_have_text("Live")

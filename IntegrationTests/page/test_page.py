@@ -182,7 +182,7 @@ class PageTests(InBrowser):
             expect(page.locator("#say")).to_contain_text("Nothing ran")
             expect(second.locator("#date")).to_contain_text(date)
         first.get_by_role("button", name="Undo", exact=True).click()
-        expect(first.locator("#say")).to_have_text("Back at Thu 1 Jan 08:30")
+        expect(first.locator("#note")).to_have_text("Back at Thu 1 Jan 08:30")
         self.assertEqual(self.now(), "2026-01-01T08:30:00Z")
         second.close(run_before_unload=True)
         self.assertLessEqual(len(self.world.call("GET", "snapshots")["snapshots"]), 1)

@@ -33,6 +33,8 @@ static const unsigned char page_script[] = {
 ,
 #embed "../MockServer/Page/clock.js"
 ,
+#embed "../MockServer/Page/note.js"
+,
 #embed "../MockServer/Page/timetable.js"
 ,
 #embed "../MockServer/Page/jobs.js"

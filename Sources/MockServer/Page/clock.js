@@ -169,10 +169,10 @@ function drawSayText() {
   else if (aim?.held) say.replaceChildren(
     h("span", { class: "sum" }, `${aim.total === undefined ? "…" : many(aim.total, "run")} until ${when(aim.at)}`),
     act("Move the clock", "↵", () => move(), "main"), act("Cancel", "Esc", letGo));
-  else if (isUnread) say.replaceChildren("Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours");
-  else if (said) say.replaceChildren(...said.filter(Boolean).map(part => h("span", {}, part)), state.undo ? act("Undo", "", askToUndo) : "");
-  else say.replaceChildren(!online && state.loaded ? "The clock can be moved once the connection is back"
-    : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable");
+  else if (isUnread) drawNote(["Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours"]);
+  else if (said) drawNote(said, state.undo ? act("Undo", "", askToUndo) : "");
+  else drawNote([!online && state.loaded ? "The clock can be moved once the connection is back"
+    : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable"]);
 }
 
 // ---- the buttons: a look at one previews, a click moves ----------------------------------------------------------------
