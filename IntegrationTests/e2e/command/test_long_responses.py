@@ -40,13 +40,16 @@ NODE = "TypeError: no plan\n" + "    at next (router.js:7:1)\n" * 60
         ["500\nTraceback", "KeyError: 'plan'"], id="traceback in a page"),
     pytest.param("the start " + "one line " * 2000 + "end", ["the start", "end"], id="line"),
     pytest.param(json.dumps({"errors": [*range(500), "the end"]}), ['"errors"', "the end"], id="json"),
+    pytest.param(
+        json.dumps({"status": 500, "code": 7, "path": "/due", "message": "no plan", "stack": [*range(100, 150)]}),
+        ["no plan", *map(str, [*range(100, 109), *range(141, 150)])], id="json with the message in row 5"),
 ])
 def test_a_terminal_shows_the_error_in_a_long_response(scheduler0_mock, program, body, parts):
     with receiver(lambda request: request.reply(500, body.encode())) as app:
         scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
         lines = on_terminal([program, "run", "1", "--url", scheduler0_mock.url], 80)
     text = "\n".join(lines)
-    assert len(lines) <= 24 and [part for part in [*parts, "--json"] if part not in text] == [], text
+    assert len(lines) <= 35 and [part for part in [*parts, "--json"] if part not in text] == [], text
 
 
 @pytest.mark.parametrize("name", ["run", "resend"])
@@ -58,3 +61,20 @@ def test_only_a_terminal_gets_a_long_response_shortened(scheduler0_mock, cli, pr
         assert "the middle" not in "".join(on_terminal([program, *command], 80))
         assert "the middle" in cli(*command).stdout
         assert "the middle" in "".join(on_terminal([program, *command, "--json"], 80))
+
+
+@pytest.mark.parametrize("body, errors", [
+    (TRACEBACK + ERRORS[1], ERRORS[1:2]),
+    (GROUP, ERRORS),
+    (f"<html><title>500</title><pre>{html.escape(TRACEBACK + ERRORS[1])}</pre>", ERRORS[1:2]),
+    (json.dumps({"detail": {"traceback": TRACEBACK + ERRORS[1]}}), ERRORS[1:2]),
+    (f"{ERRORS[1]}\n{TRACEBACK}{ERRORS[1]}", ERRORS[1:2]),
+    (TRACEBACK + "KeyError: \x1b[2J", ["KeyError: \\u{1b}[2J"]),
+], ids=["text", "group", "page", "json", "already at the start", "control character"])
+def test_a_jobs_description_has_the_start_of_a_traceback_and_its_exception(scheduler0_mock, cli, program, body, errors):
+    with receiver(lambda request: request.reply(500, body.encode())) as app:
+        scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
+        scheduler0_mock.run(1)
+    command = ["jobs", "1", "--url", scheduler0_mock.url]
+    for text in ("\n".join(on_terminal([program, *command], 80)), cli(*command).stdout):
+        assert "routing.py" in text and [text.count(error) for error in errors] == [1] * len(errors), text

@@ -1,4 +1,5 @@
 import ContractReport
+import WireJSON
 
 /// Shortens a receiver's response for a terminal.
 enum BodyExcerpt {
@@ -18,10 +19,11 @@ enum BodyExcerpt {
         let wrapped = lines.map { Terminal.wrapped(String($0), to: width) }
         guard wrapped.joined().count > maximumRows else { return nil }
         guard let page = Page(body) else {
-            return excerpt(of: wrapped, exceptionsAt: exceptionIndices(in: lines))
+            return excerpt(of: wrapped, exceptionsAt: PythonTraceback.exceptionIndices(in: lines))
         }
         var parts = PlainText.short(page.summary, pageCharacters).split(separator: "\n").map(String.init)
-        if let exception = page.exception, !parts.contains(where: { $0.contains(exception) || exception.hasSuffix($0) })
+        if let exception = page.exceptions.last,
+            !parts.contains(where: { $0.contains(exception) || exception.hasSuffix($0) })
         {
             parts.append(PlainText.short(exception, pageCharacters))
         }
@@ -31,30 +33,29 @@ enum BodyExcerpt {
     /// An HTML page's title, and on a second line its visible text. It is nil for any other body.
     static func text(ofPage body: String) -> String? { Page(body)?.summary }
 
-    /// The first and the last rows, because most languages print an error first and Python prints it last. Of a chain or
-    /// a group, the first exception and the last three keep a row each, and a long last one keeps its start.
+    /// The exceptions of the Python tracebacks in plain text, in an HTML page or in the strings of JSON.
+    static func exceptions(in body: JSON) -> [String] {
+        if let page = body.stringValue.flatMap(Page.init) { return page.exceptions }
+        var (pending, text) = ([body], "")
+        while let value = pending.popLast() {
+            if let string = value.stringValue { text += string + "\n" }
+            pending += (value.arrayValue ?? value.objectValue?.map(\.value) ?? []).reversed()
+        }
+        return PythonTraceback.exceptions(in: text)
+    }
+
+    /// The first and the last rows, because most languages print an error first and Python prints it last. Each exception
+    /// keeps a row, and a long last one keeps its start.
     private static func excerpt(of lines: [[String]], exceptionsAt exceptions: [Int]) -> [String] {
         let rows = Array(lines.joined())
         let filled = rows.indices.filter { !rows[$0].allSatisfy(\.isWhitespace) }
-        let starts = (exceptions.prefix(1) + exceptions.suffix(3)).map { lines[..<$0].joined().count }
+        let starts = exceptions.map { lines[..<$0].joined().count }
         let lastException = filled.drop { $0 < starts.last ?? rows.count }
         var kept = Set(filled.prefix(startRows) + starts + lastException.prefix(startRows))
         for row in filled.reversed() where kept.count < Terminal.maximumRows { kept.insert(row) }
+        kept.formUnion(filled.prefix(Terminal.maximumRows))
         return filled.indices.compactMap { index in
             kept.contains(filled[index]) ? rows[filled[index]] : kept.contains(filled[index - 1]) ? "…" : nil
-        }
-    }
-
-    /// The line after the last frame of each Python traceback. It is indented less than the frame.
-    private static func exceptionIndices(in lines: [Substring]) -> [Int] {
-        var frameMargin = 0
-        return lines.indices.filter { index in
-            let margin = lines[index].prefix { $0 == " " || $0 == "|" }.count
-            let text = lines[index].dropFirst(margin)
-            if text.hasPrefix("File \"") { frameMargin = margin }
-            guard margin < frameMargin, !text.isEmpty else { return false }
-            frameMargin = 0
-            return true
         }
     }
 
@@ -80,12 +81,7 @@ enum BodyExcerpt {
             (summary, self.visible) = ("\(title)\n\(rest)", visible)
         }
 
-        var exception: String? {
-            let lines = unescaped(visible).split(whereSeparator: \.isNewline)
-            return exceptionIndices(in: lines).last.map {
-                lines[$0].split(whereSeparator: \.isWhitespace).joined(separator: " ")
-            }
-        }
+        var exceptions: [String] { PythonTraceback.exceptions(in: unescaped(visible)) }
     }
 
     private static func plain(_ html: some StringProtocol) -> String {

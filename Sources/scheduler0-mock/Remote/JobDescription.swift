@@ -16,7 +16,7 @@ struct JobDescription {
     private let forwardedURL: String?
     private let nextRuns: [Remote.Time]
     /// Both `lastRuns` and `webhooks` are ordered newest first.
-    private var lastRuns: [Remote.Run] = []
+    private let lastRuns: [Remote.Run]
     private let webhooks: [Remote.Webhook]
     /// The runs that failed or were skipped without a webhook, by cause.
     private let failures: [Remote.Failure]
@@ -32,14 +32,7 @@ struct JobDescription {
         let logged = try client.webhooks(matching: "job=\(id)&limit=\(Self.runCount)")
         webhooks = try logged.reversed().map { try client.webhook($0.id) }
         failures = try client.failures(matching: "?job=\(id)").suffix(Self.runCount).reversed()
-        // The delivery log is empty after a restart, and not every run sends a webhook.
-        guard let last = job.last else { return }
-        let end = last.at.instant
-        let timeline = try client.call("GET", "timeline?jobs=\(id)&from=\(end - Span.days(90))&to=\(end)&step=1000")
-        let lanes = try timeline.required("lanes", as: [Remote.TimelineLane].self)
-        var runs = lanes.flatMap(\.pastMarks).map(Remote.Run.init(lastOf:))
-        if job.isHeld { runs = runs.filter { $0.at.instant != end } + [last] }
-        lastRuns = runs.isEmpty ? [last] : Array(runs.reversed().prefix(Self.runCount))
+        lastRuns = try client.lastRuns(of: job, count: Self.runCount, webhooks: webhooks)
     }
 
     var json: JSON {
@@ -111,8 +104,11 @@ struct JobDescription {
         let body = webhook.response?.body ?? .null
         let text = body.isNull ? "" : body.stringValue ?? body.text
         let page = Terminal.current == nil ? nil : BodyExcerpt.text(ofPage: text)
+        let start = PlainText.short(page ?? text, bodyCharacters)
+        let exceptions =
+            start == text ? [] : BodyExcerpt.exceptions(in: body).filter { start.firstRange(of: $0) == nil }
         return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)", webhook.remark]
-            + PlainText.short(page ?? text, bodyCharacters).escapedLines
+            + ([start] + exceptions.map { PlainText.short($0, bodyCharacters) }).flatMap(\.escapedLines)
     }
 }
 
