@@ -282,14 +282,23 @@ def held(thread):
             os.waitpid(thread, any_thread)
 
 
-@pytest.mark.parametrize(("stop", "code"), [(ctrl_c, -signal.SIGINT), (timeout, 143)])
-def test_a_stop_that_ends_the_command_first_is_not_missed(start, stop, code):
+@pytest.mark.parametrize(
+    ("stop", "code", "sigurgs"), [(ctrl_c, -signal.SIGINT, 0), (timeout, 143, 0), (timeout, 143, 3)])
+def test_a_stop_that_ends_the_command_first_is_not_missed(start, stop, code, sigurgs):
     running = start("exec", REPORT, "--", "sh", "-c", "echo begun; exec sleep 90").until("begun").until_asleep()
+    for _ in range(sigurgs):
+        running.process.send_signal(signal.SIGURG)
+        time.sleep(0.2)
     with held(signal_thread(running.process)):
         stop(running)
         time.sleep(0.5)
     assert running.exit_code() == code
     assert json.loads(Path("report.json").read_text())["interrupted"]
+
+
+def test_the_command_of_exec_has_no_blocked_signal(cli):
+    script = "import signal; print(len(signal.pthread_sigmask(signal.SIG_BLOCK, [])))"
+    assert cli("exec", "--", sys.executable, "-c", script).stdout == "0\n"
 
 
 def test_a_program_that_sends_sigint_sees_the_exit_code(start):

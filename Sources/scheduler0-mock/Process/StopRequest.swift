@@ -48,8 +48,13 @@ struct StopRequest: Sendable {
     /// Waits until the thread has handled the signals that have already arrived. The limit prevents a hang on a system
     /// that loses the marker.
     static func catchUp() {
-        kill(getpid(), marker)
-        _ = markerReceived.wait(timeout: .now() + .seconds(10))
+        // Other programs can send the marker too. The thread has counted theirs, and may be about to count one more.
+        while markerReceived.wait(timeout: .now()) == .success {}
+        let deadline = DispatchTime.now() + .seconds(10)
+        for _ in 1...2 {
+            kill(getpid(), marker)
+            _ = markerReceived.wait(timeout: deadline)
+        }
     }
 
     /// From now on a request calls `handler`, and no longer ends the process. If an earlier handler has received one,
