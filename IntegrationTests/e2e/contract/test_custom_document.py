@@ -131,6 +131,7 @@ def test_an_update_may_change_a_field_that_records_it_or_follows_from_it(contrac
     result = contract(only, extra, **server)
     assert result.returncode == 0, result.stdout
     assert result.stdout.count("which the server sets at an update") == 1, result.stdout
+    assert "never set" not in result.stdout or only == "consistency", result.stdout
 
 
 @pytest.mark.slow
@@ -238,3 +239,30 @@ def test_a_slow_clock_in_a_custom_operation_is_no_leak(contract, only, uptime):
 def test_a_slow_clock_hides_no_leak(contract, only, leak):
     result = contract(only, summary=lambda writes: {"uptime": minutes(writes), "rows": leak(writes)})
     assert result.returncode == 1 and "another one writes, found that rows changed" in result.stdout, result.stdout
+
+
+def test_the_terminal_names_every_custom_part_that_was_not_tried(tmp_path):
+    document = json.loads(own_document("Job", {"enum": ["low", "high"]}))
+    paths, schemas = document["paths"], document["components"]["schemas"]
+    schemas["JobCreate"]["properties"] |= {"queue": {"type": "string"}, "pausedAt": READ_ONLY}
+    paths["/jobs"]["get"]["parameters"].append({"name": "queue", "in": "query", "schema": {"type": "string"}})
+    actions = [f"pause{number}" for number in range(9)]
+    for action in actions:
+        item = copy.deepcopy(paths["/jobs/{id}"])
+        operation = {**item["get"], "operationId": action}
+        paths[f"/jobs/{{id}}/{action}"] = {"parameters": item.get("parameters", []), "post": operation}
+    (tmp_path / "own.json").write_text(json.dumps(document))
+
+    def respond(request):
+        if "/pause" in request.path:
+            return replace(request, method="GET", target=request.target.split("/pause")[0]).send(url)
+        return replace(request, target=request.target.replace("/summary", "/executions/totals")).send(url)
+
+    with mock(no_admin=True, profile="server") as url, gateway(respond) as front:
+        options = ["--only", "jobs,path-ids,determinism", "--openapi", tmp_path / "own.json", "--profile", "server"]
+        result = run("contract", "--base-url", front.url, *OPERATOR, *options)
+    assert result.returncode == 0, result.stdout
+    assert re.findall("not checked: (.*), which", result.stdout) == [
+        "jobs.extra", "jobs.queue", *(f"{action} (POST /jobs/{{id}}/{action})" for action in actions),
+        "the parameter queue of listJobs",
+    ]

@@ -25,9 +25,11 @@ package struct TerminalReport: Sendable {
         case .whole: lines += [known, skipped(Int.max), table, unsentInput, [words.coverage], words.remarks].joined()
         case .screen:
             lines += skipped(4) + [words.coverage]
-            for remarks in [words.remarksOnTheRun, words.remarksOnTheDocument] {
-                lines += remarks.prefix(8).map { PlainText.short($0, 300) }
-                lines += PlainText.andMore(remarks.count - 8, suffix: " remarks; --report text=- has all")
+            // Nothing else tells which of the user's own fields and operations the suite has not checked.
+            let alwaysShown = report.kind == .suite ? report.unchecked.count : 0
+            for (remarks, limit) in [(words.remarksOnTheRun, alwaysShown + 8), (words.remarksOnTheDocument, 8)] {
+                lines += remarks.prefix(limit).map { PlainText.short($0, 300) }
+                lines += PlainText.andMore(remarks.count - limit, suffix: " remarks; --report text=- has all")
             }
         }
         lines += [

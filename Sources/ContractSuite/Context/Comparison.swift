@@ -34,8 +34,7 @@ struct Comparison: Sendable {
         let users = test.document.operation(method, path)
         outline = builtIn?.dataOutline
         usersOutline = users?.dataOutline
-        let segments = (builtIn ?? users)?.pathTemplate.split(separator: "/") ?? []
-        names = segments.filter { !$0.hasPrefix("{") }.map(String.init)
+        names = (builtIn ?? users)?.literalSegments ?? []
         recorder = test.recorder
         // The user's `/jobs/summary` matches the built-in `/jobs/{id}`.
         if let users, builtIn?.pathParameterCount != users.pathParameterCount {

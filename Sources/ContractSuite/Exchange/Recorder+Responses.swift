@@ -48,6 +48,9 @@ extension Recorder {
             if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
             // The suite sends invalid requests on purpose, so only findings about responses count.
             state.seen.findings += Finding.joiningRenamedField(checked.responseFindings(exchange))
+            if let finding = checked.operation.flatMap({ RepeatedRows.finding(in: exchange, $0, json) }) {
+                state.seen.findings.append(finding)
+            }
             for expectation in [
                 checked.operation.flatMap { Ownership.violation(of: exchange, $0, json, state.guarded) },
                 Self.shown(state.secrets, in: exchange.responseBody.bytes),

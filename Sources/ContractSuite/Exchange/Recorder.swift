@@ -63,6 +63,8 @@ final class Recorder: Transport {
         var growsAtUpdates: Set<String> = []
         /// The old and the new value of each custom field that an update was allowed to change.
         var firstChanges: [String: String] = [:]
+        /// The custom fields that an update has set, and that the server has then returned.
+        var fieldsReadBack: Set<String> = []
         var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()

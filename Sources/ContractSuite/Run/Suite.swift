@@ -159,6 +159,7 @@ package struct Suite: Sendable {
     private func conclude(_ recorder: Recorder, _ callers: Callers, isWhole: Bool) throws(CouldNotRun) {
         let end = recorder.end
         if let end, recorder.report.counts.passed == 0 { throw CouldNotRun("\(target.baseURL): \(end)") }
+        UntriedParts.list(in: recorder)
         let interval = recorder.interval
         let permissions = recorder.permissions
         recorder.change { report in

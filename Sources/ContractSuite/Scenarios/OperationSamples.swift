@@ -23,6 +23,9 @@ extension Operation {
         }
     }
 
+    /// The path without the names of its parameters, which a user's document may change: `/jobs/{}`.
+    var pathPattern: String { pathTemplate.split(separator: "/").map { $0.hasPrefix("{") ? "/{}" : "/\($0)" }.joined() }
+    var literalSegments: [String] { pathTemplate.split(separator: "/").filter { !$0.hasPrefix("{") }.map(String.init) }
     var hasIntegerID: Bool { pathTemplate.contains("{id}") }
     var scope: Scope? { extensions["x-required-scope"]?.stringValue.flatMap(Scope.init(rawValue:)) }
     var needsAccount: Bool { extensions["x-account-header"]?.stringValue == "required" }

@@ -1,6 +1,7 @@
 import CivilTime
 import ContractReport
 import OpenAPIContract
+import Synchronization
 import WireJSON
 
 /// Sets each field that the OpenAPI document gives an update, and reads it back.
@@ -65,6 +66,10 @@ struct UpdatedFields {
         if change.isSecret { test.recorder.keepSecret(change.value.stringValue ?? "", "an updated secret") }
         let after = try test.expect(try await test.raw("GET", path), status: 200).data
         if known == nil, after[field] == nil { throw test.skipped(because: "the server does not return \(field)") }
+        if known == nil {
+            let name = Comparison(path, test)[field].name
+            test.recorder.state.withLock { _ = $0.fieldsReadBack.insert(name) }
+        }
         let stored = after.field(field)
         if known == nil, stored != change.value {
             // The update sends an expected version, and the server stores the next one.
