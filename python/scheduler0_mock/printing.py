@@ -1,6 +1,7 @@
 """Escapes text, such as a job's data or a response, so that it cannot act as a command in a terminal or CI log."""
 
 import re
+import sys
 import warnings
 
 #: Matches control characters other than line feed and tab, bidirectional marks and invisible characters.
@@ -15,6 +16,12 @@ def printable(text: str) -> str:
     """Escapes unprintable characters and CI log commands. Newlines, tabs and already escaped text are kept."""
     text = _UNPRINTABLE.sub(lambda found: _escape(found[0]), text.replace("\r\n", "\n"))
     return _LOG_COMMAND.sub(lambda found: (found[1] or "") + _escape(found[2] or found[4]), text)
+
+
+def encodable(text: str) -> str:
+    """Escapes the characters that the output's encoding lacks. pytest would escape the text's line breaks too."""
+    encoding = getattr(sys.__stdout__, "encoding", None) or "utf-8"
+    return text.encode(encoding, "backslashreplace").decode(encoding)
 
 
 def _escape(character: str) -> str:

@@ -1,6 +1,8 @@
 """Where a user learns that a classifier may refuse a prompt, or has refused it. `RiskyPromptTests` has the rule."""
 
 import json
+import os
+import re
 import subprocess
 import sys
 
@@ -12,7 +14,7 @@ from scheduler0_mock import Server
 
 RISKY = "Retry failed webhooks every 5 minutes"
 REFUSED = "Reconcile payouts daily at 6:15am"
-REWORDING = 'Begin each with "Please", end it with a full stop, and avoid "stop", "cancel" and "remove".'
+REWORDING = 'Begin each with "Please" and end it with a full stop.'
 SEND = f"""
 import requests
 def send(url, prompt):
@@ -40,7 +42,7 @@ def test_one_entry_counts_the_prompts_of_every_route(world):
         assert send(world, f"{RISKY} with token=hush-hush-hush", path).ok
         assert send(world, f"Please {RISKY}.", path).ok
     (warning,) = warnings(world)
-    assert (warning["count"], warning["advice"]) == (3, REWORDING)
+    assert warning["count"] == 3 and warning["advice"].startswith(REWORDING)
     assert f'may refuse prompts that the mock answers, such as "{RISKY} with token=***"' in warning["sentence"]
 
 
@@ -117,7 +119,7 @@ def test_a_refused_prompt_has_a_hint_in_the_request_log_and_the_failure_report(w
     ("The meeting is every Monday at 9am", "a statement", True),
     ("I like pizza", "no request for a schedule", False),
     ("Please send the report", "no time", False),
-    ("Stop sending the report every Monday", "a negation", False),
+    ("Please stop the report every Monday.", "a negation", False),
     ("Please reconcile invoices that are not paid daily at 6am.", '"not"', False),
     ("Please back up <b>db</b> nightly at 2am.", "without code or markup", False),
     ("What is due every Monday?", "a question", False),
@@ -126,7 +128,7 @@ def test_a_refused_prompt_has_a_hint_in_the_request_log_and_the_failure_report(w
 def test_the_hint_fits_the_reason(world, prompt, diagnosis, suggests_please):
     assert send(world, prompt).status_code == 422
     hint = world.requests()[-1].hint
-    assert diagnosis in hint and ("Please" in hint) == suggests_please
+    assert diagnosis in hint and ('"Please"' in hint) == suggests_please
     assert send(world, f"Please {prompt.rstrip('.')}.").ok == suggests_please
 
 
@@ -141,3 +143,70 @@ def test_the_difference_of_level_1_0_says_that_the_real_server_may_refuse(world)
     world.settings(api_level="1.0")
     assert send(world, REFUSED).ok
     assert "may return 422" in next(each for each in world.differences() if each.name == "api-level").sentence
+
+
+@pytest.mark.parametrize("task, words, is_only_in_mock", [
+    ("delete completed jobs", ["delete"], True),
+    ("suspend overdue accounts", ["suspend"], True),
+    ("turn off idle schedules", ["turn off"], True),
+    ("get rid of temp files", ["get rid of"], True),
+    ("kill zombie jobs", ["kill"], True),
+    ("mute noisy alerts", ["mute"], True),
+    ("unsubscribe bounced addresses", ["unsubscribe"], True),
+    ("cancel unpaid orders", ["cancel"], False),
+    ("skip the meeting", ["skip"], False),
+    ("pause the queue and stop the workers", ["pause", "stop"], False),
+])
+def test_the_hint_names_a_negation_and_a_word_that_works(world, task, words, is_only_in_mock):
+    prompt = f"Please {task} of Zebulon every day at 2am."
+    assert "negated_schedule_like" in send(world, prompt).json()["data"]["message"]
+    hint = world.requests()[-1].hint
+    synonyms = {word: synonym for synonym, word in re.findall(r'"(\w+)" for "([\w ]+)"', hint)}
+    assert list(synonyms) == words and "zebulon" not in hint.lower()
+    assert "the mock's classifier" in hint and ("stub" in hint) == ("may accept" in hint) == is_only_in_mock
+    assert hint in world.call("GET", "test/summary")["text"]
+    for word, synonym in synonyms.items():
+        prompt = prompt.replace(word, synonym)
+    assert send(world, prompt).json()["data"]["providers"][0]["jobs"][0]["cronExpression"] == "0 2 * * *"
+    assert not warnings(world)
+
+
+def test_the_hints_example_follows_the_advice(world):
+    send(world, "Please send the report")
+    (example,) = re.findall(r'"(Please .*\.)"', world.requests()[-1].hint)
+    assert send(world, example).ok and not warnings(world)
+
+
+def test_one_advice_cures_every_kind_of_risky_prompt(world):
+    for task in ("remind users with unpaid invoices", "send a summary of new tickets", "notify me of new tickets"):
+        assert send(world, f"Please {task} every day at 9am except Sundays.").ok
+    assert not warnings(world)
+    for task in ("remind users who have not paid", "summarize new tickets"):
+        assert send(world, f"Please {task} every day at 9am.").ok
+    (warning,) = warnings(world)
+    assert warning["count"] == 2
+    for part in ('"not"', "unpaid invoices", "except Sundays", '"summarize"', "send a summary of", "notify me of"):
+        assert part in warning["advice"]
+
+
+def test_a_line_break_and_a_letter_that_the_output_lacks_stay_readable(tmp_path):
+    (tmp_path / "test_prompts.py").write_text(SEND + """
+def test_prompt(scheduler0_mock):
+    scheduler0_mock.settings(api_level="1.2")
+    send(scheduler0_mock.url, "Sync the caf\\xe9 menu\\r\\n\\tevery hour")
+    send(scheduler0_mock.url, "I like the caf\\xe9")
+""")
+    output = subprocess.run(
+        [sys.executable, "-m", "pytest", "--tb=short"], env={**os.environ, "PYTHONIOENCODING": "ascii"},
+        cwd=tmp_path, capture_output=True, text=True, check=False, timeout=120).stdout
+    assert f'"Sync the caf\\xe9 menu every hour"\n    {REWORDING}' in output, output
+    assert "\n      the classifier finds no request" in output, output
+
+
+def test_the_summary_does_not_promise_more_prompts_than_a_report_has(cli, world, tmp_path):
+    send(world, RISKY)
+    report = world.call("GET", "report")
+    (finding,) = [each for each in report["findings"] if "risky-prompt" in each["cause"]]
+    finding |= {"count": 1001, "occurrences": finding["occurrences"][:1] * 1000}
+    (tmp_path / "run.json").write_text(json.dumps(report))
+    assert "report quotes 1000 of them" in cli("report", "run.json").stderr

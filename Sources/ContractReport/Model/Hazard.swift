@@ -4,7 +4,7 @@ package enum Hazard: String, CaseIterable, Sendable {
     case lostWrite = "lost-write"
     case missingHandler = "missing-handler"
     case rejectedJob = "rejected-job"
-    /// It is right only about half of the time, so no option makes it a failure.
+    /// The real rules refused only about a third of the new prompts that it marked, so no option makes it a failure.
     case riskyPrompt = "risky-prompt"
     /// Its findings have the kind `route`, because it is also a violation of the OpenAPI document.
     case unknownRoute = "unknown-route"

@@ -46,7 +46,11 @@ package struct RunSummary: Sendable {
             }
             if let advice = text.advice { lines.append("    \(advice)") }
             if let source = finding.source { lines.append("    first in \(PlainText.oneLine(source))") }
-            if finding.isRiskyPrompt, finding.count > 1 { lines.append("    an HTML or JSON report quotes them all") }
+            if finding.isRiskyPrompt, finding.count > 1 {
+                let extent =
+                    finding.count > finding.occurrences.count ? "\(finding.occurrences.count) of them" : "them all"
+                lines.append("    an HTML or JSON report quotes \(extent)")
+            }
             if finding.severity == .violation, let name = finding.name {
                 lines.append("    to accept it: --accept-difference \(PlainText.oneLine(name))")
             }

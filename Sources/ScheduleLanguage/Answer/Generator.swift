@@ -8,17 +8,25 @@ public func schedule(_ request: ScheduleRequest) -> ScheduleAnswer {
         return .refused(
             .reject("prompt_too_long", "A prompt has at most \(ScheduleRequest.maximumPromptBytes) bytes."))
     }
-    return schedule(request, ReadPrompt(request))
+    return schedule(request, ReadPrompt(request)).answer
 }
 
-func schedule(_ request: ScheduleRequest, _ prompt: ReadPrompt) -> ScheduleAnswer {
+/// Also returns the reading that the answer is based on.
+func schedule(_ request: ScheduleRequest, _ prompt: ReadPrompt) -> (answer: ScheduleAnswer, prompt: ReadPrompt) {
     do {
-        return .jobs(try Generator(request: request, prompt: prompt).jobs())
+        return (.jobs(try Generator(request: request, prompt: prompt).jobs()), prompt)
     } catch {
         for guess in SecondGuess.allCases where SecondGuess.canResolve(error) {
-            if let jobs = try? Generator(request: request, prompt: prompt, guess: guess).jobs() { return .jobs(jobs) }
+            if let jobs = try? Generator(request: request, prompt: prompt, guess: guess).jobs() {
+                return (.jobs(jobs), prompt)
+            }
         }
-        return .refused(error)
+        let numbers = error == .twoTimes && prompt.numbers.isEmpty ? BareDigits(prompt).replaceable : []
+        if !numbers.isEmpty {
+            let second = schedule(request, ReadPrompt(request, numbers: numbers))
+            if case .jobs = second.answer { return second }
+        }
+        return (.refused(error), prompt)
     }
 }
 
@@ -84,7 +92,9 @@ struct Generator {
             var interpreter = Interpreter(
                 frame: frame, utterance: utterance, calendar: calendar, asker: asker, deadline: prompt.deadline,
                 guess: guess)
-            schedules.append(try interpreter.schedule())
+            var schedule = try interpreter.schedule()
+            schedule.notes += prompt.notes + BareDigits(prompt).notes(for: frame.times)
+            schedules.append(schedule)
         }
         if schedules.contains(where: \.isDayAssumed),
             UnreadTimeWords(reader: reader, fragments: prompt.fragments).namesDay

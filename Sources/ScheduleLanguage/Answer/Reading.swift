@@ -11,9 +11,10 @@ public struct Reading: Hashable, Sendable {
 /// Returns the prompt's time phrases with their meanings, in prompt order.
 public func readings(of prompt: String) -> [Reading] { readings(in: ReadPrompt(prompt)) }
 
-/// Returns the same, with the abbreviations of the request's zone.
+/// Returns the same, as `schedule` reads them for this request.
 package func readings(for request: ScheduleRequest) -> [Reading] {
-    readings(in: ReadPrompt(request.prompt, ownZones: request.ownZones))
+    let numbers = schedule(request, ReadPrompt(request)).prompt.numbers
+    return readings(in: ReadPrompt(request.prompt, ownZones: request.ownZones, numbers: numbers))
 }
 
 private func readings(in read: ReadPrompt) -> [Reading] {

@@ -10,12 +10,20 @@ final class ReadPrompt {
     /// What sort of sentence it is.
     private(set) lazy var reason = ClassificationReason.of(reader, fragments)
 
-    convenience init(_ request: ScheduleRequest) {
-        self.init(request.prompt, today: request.today, ownZones: request.ownZones)
+    /// The positions of the digits that are read as numbers of the task, as if each had a "#". See `BareDigits`.
+    let numbers: [Int]
+    /// What has been assumed about them.
+    let notes: [String]
+
+    convenience init(_ request: ScheduleRequest, numbers: [Int] = []) {
+        self.init(request.prompt, today: request.today, ownZones: request.ownZones, numbers: numbers)
     }
 
-    init(_ text: String, today: CivilDate? = nil, ownZones: [String: String] = [:]) {
+    init(_ text: String, today: CivilDate? = nil, ownZones: [String: String] = [:], numbers: [Int] = []) {
         var tokens = Tokenizer.tokens(of: text)
+        self.numbers = numbers
+        notes = numbers.map { "\(tokens[$0].text) is assumed to be a number" }
+        for index in numbers { (tokens[index].kind, tokens[index].text) = (.opaque, "#") }
         written = Reader(tokens: tokens, ownZones: ownZones)
         let found = Parser.fragments(written)
         let task = TaskPhrases(reader: written, fragments: found, today: today)

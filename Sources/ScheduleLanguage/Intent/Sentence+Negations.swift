@@ -3,17 +3,21 @@
 /// "Stop", "cancel", "skip", "pause" and "hold off" are negations. "Don't forget", "don't let me miss" and "never mind,
 /// …" are not. The real classifier's list differs in "pause" and "remove": see schedule-language 2.
 extension Sentence {
-    var isNegated: Bool {
-        if isQuestion || asksForInformation { return false }
+    var isNegated: Bool { negation != nil }
+
+    /// The positions of the words that make the sentence a negation.
+    var negation: Range<Int>? {
+        if isQuestion || asksForInformation { return nil }
         // "cancel orders unpaid for 2 days every hour" cancels no schedule.
         if reader.isWord(opening, "cancel suspend stop pause mute abort unsubscribe"), isRecurringTask,
             !reader.word(opening + 1).hasSuffix("ing"), !reader.isWord(opening + 1, "the my our")
         {
-            return false
+            return nil
         }
-        if let end = politeEnd(opening), !isHarmless(opening), negates(end) { return true }
-        if negates(opening) || clauses.contains(where: negatesLate) { return true }
-        return !isRequest(opening) && negatesAsStatement
+        let polite = politeEnd(opening).flatMap { !isHarmless(opening) && negates($0) ? $0 : nil }
+        let command = polite ?? (negates(opening) ? opening : clauses.first(where: negatesLate))
+        guard let start = command ?? (isRequest(opening) ? nil : negationOfStatement) else { return nil }
+        return start..<(Self.negatorPhrases.end(in: reader, at: start) ?? reader.after(start, "turn off") ?? start + 1)
     }
 
     /// Whether a phrase only looks like a negation, as "don't forget" and "no worries" do.
@@ -64,14 +68,14 @@ extension Sentence {
                 || Lexicon.weekday(reader.word(index + 1))?.isPlural == true)
     }
 
-    /// Whether the main clause of a statement is negated: "We don't ship on Fridays", "the office isn't open", "I no
+    /// Where the main clause of a statement is negated: "We don't ship on Fridays", "the office isn't open", "I no
     /// longer need it".
-    private var negatesAsStatement: Bool {
+    private var negationOfStatement: Int? {
         // "I can't be trusted with keys, so remind me"
-        if clauses.contains(where: { reader.word($0 - 1) == "so" && isRequest($0) }) { return false }
+        if clauses.contains(where: { reader.word($0 - 1) == "so" && isRequest($0) }) { return nil }
         // "alert me if it's not 200"
         let end = (opening..<range.upperBound).first { isHarmless($0) || reader.isWord($0, "if whether who") }
-        return (opening..<(end ?? range.upperBound)).contains { index in
+        let found = (opening..<(end ?? range.upperBound)).first { index in
             let isNot =
                 reader.word(index).hasSuffix("n't")
                 || reader.isWord(index, "not never cannot dont doesnt isnt wont cant didnt")
@@ -82,6 +86,7 @@ extension Sentence {
                 || reader.isWord(index, "want need like") && reader.word(index + 1) == "to"
                     && reader.isWord(index + 2, "stop cancel skip pause")
         }
+        return found.map { reader.after($0, "want to|need to|like to") ?? $0 }
     }
 
     private static let negators = WordSet(

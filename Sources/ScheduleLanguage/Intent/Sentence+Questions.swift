@@ -89,7 +89,7 @@ extension Sentence {
     private static let questionWords = WordSet(
         "what why how who whom whose when where which whats hows wheres whens whos")
 
-    private static let auxiliaries = WordSet(
+    static let auxiliaries = WordSet(
         """
         is are was were am do does did has have had will would can could should shall may might must isn't aren't wasn't weren't \
         doesn't didn't don't hasn't haven't won't wouldn't can't couldn't shouldn't

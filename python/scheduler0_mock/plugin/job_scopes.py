@@ -13,7 +13,7 @@ from typing import Any, Optional
 
 import pytest
 
-from ..printing import printable
+from ..printing import encodable, printable
 from .options import SCOPED_JOBS
 from .run_world import JobID, RunWorld
 
@@ -87,7 +87,7 @@ class JobScopes:
                 f"Jobs were created during fixtures that have ended: {', '.join(dict.fromkeys(ended.values()))}.\n"
                 f"They are copied into later tests. To end them with their fixture, set {SCOPED_JOBS} = true."
             )
-            outcome.get_result().sections.append(("scheduler0-mock copied jobs", printable(text)))
+            outcome.get_result().sections.append(("scheduler0-mock copied jobs", encodable(printable(text))))
 
     def _enter(self, fixture: _Fixture) -> None:
         with self._lock:

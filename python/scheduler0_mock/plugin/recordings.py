@@ -14,7 +14,7 @@ import pytest
 
 from ..errors import MockError
 from ..files import real_files
-from ..printing import printable
+from ..printing import encodable, printable
 from .options import IS_RERUN, was_read_by_exec
 
 
@@ -64,7 +64,7 @@ class _Saver:
                     text += f"\nThe recording is incomplete, because {recording['incomplete']}."
             except (MockError, OSError) as error:
                 text = f"cannot save the recording: {error}"
-            outcome.get_result().sections.append(("scheduler0-mock recording", printable(text)))
+            outcome.get_result().sections.append(("scheduler0-mock recording", encodable(printable(text))))
         if failed or call.when == "teardown":
             self._worlds, self._last = {}, {}
 

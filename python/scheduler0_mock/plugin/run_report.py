@@ -12,7 +12,7 @@ from typing import Any, Dict, List, Optional, Tuple
 import pytest
 
 from ..files import real_files
-from ..printing import printable
+from ..printing import encodable, printable
 from .options import EXEC, RUN_SETTINGS, accepted_differences, as_list, checked_api, has_gate, is_on, option
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
@@ -214,4 +214,4 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
     lines += [f"scheduler0-mock: warning: {each}" for each in sorted(config.stash.get(_WARNINGS, ()))]
     if summary or lines:
         terminalreporter.write_sep("=", "scheduler0-mock")
-        terminalreporter.write_line("\n".join([*summary, *map(printable, lines)]))
+        terminalreporter.write_line(encodable("\n".join([*summary, *map(printable, lines)])))

@@ -14,7 +14,7 @@ from ..control import query
 from ..errors import MockError
 from ..files import real_files
 from ..forwarding import RECEIVERS
-from ..printing import printable
+from ..printing import encodable, printable
 from ..world import World
 from .keys import TITLE, WORLDS
 from .options import IS_RERUN, environment_lines
@@ -113,7 +113,7 @@ def _after_set_up(item: pytest.Item, action: Callable[[], None]) -> None:
 
 def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None:
     for url, text in texts.items():
-        section = (f"{TITLE}{url}", printable(text))
+        section = (f"{TITLE}{url}", encodable(printable(text)))
         if item.config.getoption("xmlpath", None) and hasattr(report.longrepr, "addsection"):
             report.longrepr.addsection(*section)  # --junitxml leaves out a report's own sections.
         else:

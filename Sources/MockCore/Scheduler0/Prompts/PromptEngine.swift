@@ -47,9 +47,7 @@ struct PromptEngine {
         let prompt = ClassifiedPrompt(request(body.prompt))
         if let answer = prompt.answer { return outcome(answer, body, isRisky: prompt.isRisky) }
         var refusal = Classified(prompt.classification)
-        refusal.hint = ClassifierHint.text(for: prompt.classification) { text in
-            if case .jobs? = ClassifiedPrompt(request(text)).answer { true } else { false }
-        }
+        refusal.hint = ClassifierHint(refused: prompt) { ClassifiedPrompt(request($0)) }.text
         return .refused(refusal)
     }
 

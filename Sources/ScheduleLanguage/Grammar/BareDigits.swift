@@ -1,0 +1,46 @@
+/// Four digits straight after a word of the task, which the grammar has read as a time. They are one in "standup 0900
+/// tomorrow", but not in "pay invoice 0042 tomorrow".
+struct BareDigits {
+    private let reader: Reader
+    /// The fragments that begin with such digits, and the rest of the schedule.
+    private let doubtful: [Fragment], others: [Fragment]
+
+    init(_ prompt: ReadPrompt) {
+        let reader = prompt.reader
+        let schedule = prompt.fragments.filter { !$0.isWeak }
+        func isDoubtful(_ fragment: Fragment) -> Bool {
+            let index = fragment.range.lowerBound
+            return fragment.kind.isClock && reader.isHourOfDay(index) && !reader.isSpelled(index)
+                && reader.isWord(index - 1) && WordRole.of(index - 1, in: reader) == .task
+                && !reader.isWord(index + 1, "hours hour hrs h am pm o'clock sharp")
+                && !schedule.contains { $0.range.contains(index - 1) || $0.kind.isZone && $0.range.contains(index + 1) }
+        }
+        self.reader = reader
+        doubtful = schedule.filter(isDoubtful)
+        others = schedule.filter { !isDoubtful($0) }
+    }
+
+    /// The notes for a schedule that runs at these times.
+    func notes(for times: [WrittenClock]) -> [String] {
+        doubtful.map(\.range.lowerBound).compactMap { index in
+            guard times.contains(where: { $0.minute == reader.number(index).map { $0 % 100 } }) else { return nil }
+            let digits = reader.tokens[index].text
+            return "\(digits) is assumed to be a time; write '#\(digits)' for a number"
+        }
+    }
+
+    /// The positions of the digits, if the schedule has another time that can replace them. A time that is set apart
+    /// from the schedule cannot, as in "alarm 0630 tomorrow for the flight at 9am".
+    var replaceable: [Int] {
+        guard let first = doubtful.first?.range.lowerBound, let time = others.last(where: \.kind.isTime),
+            doubtful.allSatisfy({ !$0.range.contains(where: reader.isClockToken) })
+        else { return [] }
+        let phrase = others.map(\.range).filter { $0.lowerBound > first && $0.upperBound <= time.range.upperBound }
+        let isOnePhrase = zip(phrase, phrase.dropFirst()).allSatisfy { one, next in
+            stride(from: one.upperBound, to: next.lowerBound, by: 1).allSatisfy {
+                reader.isMark($0, ",-") || reader.isWord($0, "at by")
+            }
+        }
+        return isOnePhrase ? doubtful.flatMap(\.range).filter(reader.isHourOfDay) : []
+    }
+}
