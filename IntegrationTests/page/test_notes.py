@@ -16,7 +16,7 @@ class NoteTests(InBrowser):
     def setUp(self):
         super().setUp()
         self.world = self.enterContext(Server(now="2026-01-01"))
-        for name in ("Digest", "Invoices"):
+        for name in ("Digest of the day " * 9, "Invoices"):
             self.world.job(name, "0 0 9 * * *", executorId=456)
 
     def with_jobs(self, width):
@@ -65,3 +65,11 @@ class NoteTests(InBrowser):
             expect(page.locator("#quota")).to_be_in_viewport(ratio=1)
             self.assertEqual(page.evaluate(POSITIONS), before, width)
             page.close()
+
+    def test_the_end_of_all_runs_moves_no_control_on_a_phone(self):
+        page = self.with_jobs(400)
+        before = page.locator("#buttons").bounding_box()
+        self.world.call("PUT", "settings", {"executionQuota": 0})
+        self.world.call("POST", "clock/advance", {"by": "P1D"})
+        expect(page.locator(".then")).to_contain_text("No job has a next run")
+        self.assertEqual(page.locator("#buttons").bounding_box(), before)

@@ -112,6 +112,7 @@ def test_a_failure_report_blames_only_the_manually_run_job_of_an_aggregated_webh
     ("0 0 9 * * *", "second run run second run", [200], "02 success, 01 success, 01 success"),
     ("0 0 9 * * *", "run run run", [200, 500, 200], "00 success, 00 success, 00 failed"),
     ("0 0 9 * * *", "run run run", [500, 500, 200, 500], "00 failed, 00 success, 00 failed"),
+    ("0 0 9 * * *", "run second run resend", [500, 200, 503], "01 failed, 00 success, 00 failed"),
     ("* * * * * *", "second second second second", [200], "04 success, 03 success, 02 success"),
 ])
 def test_a_jobs_description_lists_close_runs_one_by_one(scheduler0_mock, cli, profile, spec, steps, statuses, expected):
@@ -120,8 +121,12 @@ def test_a_jobs_description_lists_close_runs_one_by_one(scheduler0_mock, cli, pr
     world.sink("quickstart").answer(*statuses)
     world.call("POST", "jobs", {**DAILY, "spec": spec})
     world.advance(next=1)
+    actions = {
+        "run": lambda: world.run(1), "second": lambda: world.advance(seconds=1),
+        "resend": lambda: world.call("POST", "deliveries/1/send"),
+    }
     for step in steps.split():
-        world.run(1) if step == "run" else world.advance(seconds=1)
+        actions[step]()
     log = world.state()["executions"]
     section = cli("jobs", "1", "--url", world.url).stdout.split("Last runs")[1].split("Webhook")[0]
     assert ", ".join(map(" ".join, re.findall(r"09:00:(\d\d).*  (\w+)", section))) == expected

@@ -245,7 +245,8 @@ def test_the_terminal_names_every_custom_part_that_was_not_tried(tmp_path):
     document = json.loads(own_document("Job", {"enum": ["low", "high"]}))
     paths, schemas = document["paths"], document["components"]["schemas"]
     schemas["JobCreate"]["properties"] |= {"queue": {"type": "string"}, "pausedAt": READ_ONLY}
-    paths["/jobs"]["get"]["parameters"].append({"name": "queue", "in": "query", "schema": {"type": "string"}})
+    for path in ("/jobs", "/summary"):
+        paths[path]["get"]["parameters"].append({"name": "queue", "in": "query", "schema": {"type": "string"}})
     actions = [f"pause{number}" for number in range(9)]
     for action in actions:
         item = copy.deepcopy(paths["/jobs/{id}"])
@@ -264,5 +265,5 @@ def test_the_terminal_names_every_custom_part_that_was_not_tried(tmp_path):
     assert result.returncode == 0, result.stdout
     assert re.findall("not checked: (.*), which", result.stdout) == [
         "jobs.extra", "jobs.queue", *(f"{action} (POST /jobs/{{id}}/{action})" for action in actions),
-        "the parameter queue of listJobs",
+        "the parameter queue of getSummary", "the parameter queue of listJobs",
     ]

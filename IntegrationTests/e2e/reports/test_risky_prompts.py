@@ -122,6 +122,7 @@ def test_a_refused_prompt_has_a_hint_in_the_request_log_and_the_failure_report(w
     ("Please stop the report every Monday.", "a negation", False),
     ("Please reconcile invoices that are not paid daily at 6am.", '"not"', False),
     ("Please back up <b>db</b> nightly at 2am.", "without code or markup", False),
+    ("Please cancel my 3pm reminder tomorrow.", "'scheduler0-mock prompt' says why", False),
     ("What is due every Monday?", "a question", False),
     ("Can you explain how cron works?", "a question", False),
 ])
@@ -161,7 +162,7 @@ def test_the_hint_names_a_negation_and_a_word_that_works(world, task, words, is_
     prompt = f"Please {task} of Zebulon every day at 2am."
     assert "negated_schedule_like" in send(world, prompt).json()["data"]["message"]
     hint = world.requests()[-1].hint
-    synonyms = {word: synonym for synonym, word in re.findall(r'"(\w+)" for "([\w ]+)"', hint)}
+    synonyms = {word: synonym for synonym, word in re.findall(r'"([\w ]+)" for "([\w ]+)"', hint)}
     assert list(synonyms) == words and "zebulon" not in hint.lower()
     assert "the mock's classifier" in hint and ("stub" in hint) == ("may accept" in hint) == is_only_in_mock
     assert hint in world.call("GET", "test/summary")["text"]

@@ -9,26 +9,25 @@ enum UntriedParts {
         let (coverage, stored) = recorder.state.withLock { ($0.report.coverage, $0.fieldsReadBack) }
         let successful = Set(coverage.rows.filter { $0.seen.keys.contains { $0 / 100 == 2 } }.map(\.operationID))
         let builtIn = Dictionary(grouping: recorder.builtInDocument.operations, by: \.route)
-        var lines: Set<String> = []
+        var (fields, others): (Set<String>, [String]) = ([], [])
         for operation in recorder.document.operations {
-            guard let known = builtIn[operation.route]?.first else {
-                if !successful.contains(operation.id) {
-                    let route = "\(operation.method) \(operation.pathTemplate)"
-                    lines.insert(
-                        "\(operation.id == route ? route : "\(operation.id) (\(route))"), which never succeeded")
-                }
+            let known = builtIn[operation.route]?.first
+            if known?.isDeprecated == true { continue }
+            guard known != nil || successful.contains(operation.id) else {
+                let route = "\(operation.method) \(operation.pathTemplate)"
+                let name = operation.id == route ? route : "\(operation.id) (\(route))"
+                others.append("\(name), which never succeeded")
                 continue
             }
-            if known.isDeprecated { continue }
-            for name in operation.settableFields.subtracting(known.settableFields).subtracting(stored) {
-                lines.insert("\(name), which the suite never set and read back")
-            }
+            fields.formUnion(operation.settableFields.subtracting(known?.settableFields ?? []))
             for parameter in operation.parameters where parameter.location == .query && !parameter.isRequired {
-                if known.parameters.contains(where: { $0.name == parameter.name }) { continue }
-                lines.insert("the parameter \(parameter.name) of \(operation.id), which the suite does not know")
+                if known?.parameters.contains(where: { $0.name == parameter.name }) == true { continue }
+                others.append("the parameter \(parameter.name) of \(operation.id), which the suite does not know")
             }
         }
-        for line in lines.sorted() { recorder.change { $0.addUnchecked(line) } }
+        // A report limits these lines. The fields come first, because its coverage shows the others too.
+        let lines = fields.subtracting(stored).sorted().map { "\($0), which the suite never set and read back" }
+        for line in lines + others { recorder.change { $0.addUnchecked(line) } }
     }
 }
 

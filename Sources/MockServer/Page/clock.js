@@ -152,7 +152,7 @@ async function undo() {
   drawSay(); load("clock", "jobs", "timeline", "journal");
 }
 function fail(error) {
-  state.said = [h("span", { class: "bad" }, error.message), error.hint || ""];
+  state.said = [h("span", { class: "bad" }, error.message), error.hint && `(${error.hint})`];
   drawSay(); speak(error.message);
 }
 

@@ -107,7 +107,8 @@ const runButton = (job, tabindex) =>
 async function run(job) {
   try {
     const ran = await call("POST", `jobs/${encodeURIComponent(job.id)}/run`);
-    state.said = [ran.state === "success" ? `${nameOf(job)} ran` : h("span", { class: "bad" }, `${nameOf(job)} failed: ${ran.reason}`),
+    const name = nameOf(job).replace(/^(.{29}).{2,}$/su, "$1…");   // leaves room for the result
+    state.said = [ran.state === "success" ? `${name} ran` : h("span", { class: "bad" }, `${name} failed: ${ran.reason}`),
       ran.hint && h("span", { class: "odd", title: capital(ran.hint) }, "(again at this instant: its next webhook will look like a repeat)")];
     drawSay();
     if (ran.deliveries.length) open(`delivery-${ran.deliveries.at(-1)}`);

@@ -15,9 +15,9 @@ extension RequestRow {
 
     /// A report keeps one advice for all risky prompts, so this has the cure for each kind.
     private static let rewording = """
-        Begin each with "Please" and end it with a full stop. For "stop", "cancel" or "remove", write "revoke" or \
-        "purge". Avoid "not", "never", "cannot" and "n't", as in "unpaid invoices" or "except Sundays". Write \
-        "send a summary of" or "notify me of" for "tell", "explain", "describe", "define", "summarize" and \
+        Begin each with "Please" and end it with a full stop. For "stop", "cancel" or "remove", write "shut down", \
+        "revoke" or "purge". Reword "not", "never", "cannot" and "n't", as in "unpaid invoices" or "except Sundays". \
+        Write "send a summary of" or "notify me of" for "tell", "explain", "describe", "define", "summarize" and \
         "let me know", and for "check", "show" or "list" before a calendar, schedule or agenda.
         """
 }

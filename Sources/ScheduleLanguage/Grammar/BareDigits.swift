@@ -41,6 +41,9 @@ struct BareDigits {
                 reader.isMark($0, ",-") || reader.isWord($0, "at by")
             }
         }
+        // In "backup 0200 weekdays and Saturday at 6am", a round number is probably the time of the first days.
+        let between = stride(from: phrase.first?.lowerBound ?? first, to: time.range.lowerBound - 1, by: 1)
+        if reader.number(first)?.isMultiple(of: 5) == true, between.contains(where: reader.isJoint) { return [] }
         return isOnePhrase ? doubtful.flatMap(\.range).filter(reader.isHourOfDay) : []
     }
 }

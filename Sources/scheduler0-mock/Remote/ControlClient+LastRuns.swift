@@ -11,11 +11,14 @@ extension ControlClient {
         var rest = try runs(of: job, until: last.at.instant, atLeast: count)
         if job.isHeld || rest.isEmpty { rest = [last] + rest.filter { $0.at.instant != last.at.instant } }
         var ordered: [Remote.Run] = []
-        for hasFailed in [last.hasFailed] + webhooks.dropFirst().map({ $0.outcome != "success" }) where !rest.isEmpty {
-            let index = rest.firstIndex { $0.at.instant == rest[0].at.instant && $0.hasFailed == hasFailed }
+        while ordered.count < count, let instant = rest.first?.at.instant {
+            let later = ordered.count { $0.at.instant == instant }
+            let webhook = webhooks.filter { $0.at.instant == instant }.dropFirst(later).first
+            let hasFailed = ordered.isEmpty ? last.hasFailed : webhook.map { $0.outcome != "success" }
+            let index = rest.firstIndex { $0.at.instant == instant && $0.hasFailed == hasFailed }
             ordered.append(rest.remove(at: index ?? 0))
         }
-        return Array((ordered + rest).prefix(count))
+        return ordered
     }
 
     /// The timeline joins runs that are up to a second apart. So the runs of an instant are those that are missing from a

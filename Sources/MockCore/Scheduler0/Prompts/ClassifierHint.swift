@@ -12,7 +12,7 @@ struct ClassifierHint {
     private static let synonyms: KeyValuePairs<String, [String]> = [
         "purge": ["delete", "remove", "drop", "clear", "forget", "get rid of"],
         "deactivate": ["suspend", "pause", "disable", "turn off", "unschedule"],
-        "terminate": ["stop", "kill", "end", "halt", "abort", "quit", "cease"],
+        "shut down": ["stop", "halt"], "terminate": ["kill", "end", "abort", "quit", "cease"],
         "revoke": ["cancel", "call off"], "snooze": ["mute", "silence"], "delist": ["unsubscribe", "opt out"],
         "bypass": ["skip", "avoid", "leave out"], "postpone": ["hold off"],
     ]
@@ -28,27 +28,31 @@ struct ClassifierHint {
             "the classifier takes the prompt for a question; ask for something to be scheduled, \(Self.example)"
         case .negated: negation
         case .requestWithoutTime: "the classifier finds no time in the prompt; add one, \(Self.example)"
-        case .declarative: "the classifier takes the prompt for a statement; \(rewording(of: refused))"
-        case .timeWithoutRequest: "the classifier finds a time but no request in the prompt; \(rewording(of: refused))"
+        case .declarative: "the classifier takes the prompt for a statement; \(rewording)"
+        case .timeWithoutRequest: "the classifier finds a time but no request in the prompt; \(rewording)"
         case .notAScheduleRequest:
-            "the classifier finds no request for a schedule in the prompt; \(rewording(of: refused))"
+            "the classifier finds no request for a schedule in the prompt; \(rewording)"
         }
     }
 
-    private func rewording(of prompt: ClassifiedPrompt) -> String {
+    private var rewording: String { isCuredByPlease(refused) ? Self.politeCommand : Self.plainCommand }
+
+    private func isCuredByPlease(_ prompt: ClassifiedPrompt) -> Bool {
         let trimmed = prompt.classification.text.trimmed
         let polite = "Please \(trimmed)\(trimmed.hasSuffix(".") ? "" : ".")"
         return polite.utf8.count <= PromptBody.longestPrompt && classify(polite).hasJobs
-            ? Self.politeCommand : Self.plainCommand
     }
 
     private var negation: String {
         let (words, reworded) = withoutNegations
         var steps = words.map { word in
-            Self.synonym(of: word).map { "if that is the job's task, write \"\($0)\" for \"\(word)\"" }
+            Self.synonym(of: word).map { "write a verb such as \"\($0)\" for \"\(word)\"" }
                 ?? "say what should happen without \"\(word)\", as in \"unpaid invoices\" or \"except Sundays\""
         }
-        if !reworded.hasJobs { steps.append(rewording(of: reworded)) }
+        if !reworded.hasJobs {
+            let otherwise = "if it is still refused, 'scheduler0-mock prompt' says why"
+            steps.append(isCuredByPlease(reworded) ? Self.politeCommand : otherwise)
+        }
         // The real classifier refuses "skip" and "hold off" before some nouns.
         let isOnlyInMock =
             !RiskyWords(refused.classification.text).hasNegation
@@ -58,7 +62,8 @@ struct ClassifierHint {
                 ? "the real server may accept the prompt, so you can also stub the answer with PUT /__admin/prompts"
                 : "the real server may refuse the prompt too")
         let quoted = words.map { "\"\($0)\"" }.joined(separator: " and ")
-        return "the mock's classifier takes \(quoted) for a negation; \(steps.joined(separator: "; "))"
+        return "the mock's classifier takes \(quoted) for a negation, and a prompt cannot end or skip an existing job; "
+            + "to create a job, \(steps.joined(separator: "; "))"
     }
 
     /// Replaces or deletes one negation after another, because the first can hide the next.
