@@ -34,6 +34,7 @@ import Testing
         ("Remind me to pay invoice 0042 tomorrow at 3pm", "0 15 2 1 *", "Pay invoice 0042"),
         ("Remind me to pay invoice 0042 tomorrow at 3", "0 15 2 1 *", "Pay invoice 0042"),
         ("Remind me to pay invoices 0042 and 0043 tomorrow at noon", "0 12 2 1 *", "Pay invoices 0042 and 0043"),
+        ("Please pay invoice 0045 on March 3, 1970 at 3pm.", "0 15 3 3 *", "Pay invoice 0045"),
         ("Please sync store 0042 every Monday and Friday at 9am.", "0 9 * * 1,5", "Sync store 0042"),
         ("Please sync store 0130 every Monday at 0900.", "0 9 * * 1", "Sync store 0130"),
     ])
@@ -49,6 +50,9 @@ import Testing
         "Remind me at 0200 tomorrow at 3pm", "Please set alarm 0630 tomorrow for the flight at 9am.",
         "Please send the report 0900 every Monday, and every Friday at 5pm.",
         "Please run backup 0200 weekdays and Saturday at 6am.", "Please run backup 0900 today, tomorrow at 3pm.",
+        "Please run backup 0200 daily except Sunday at 6am.", "Please run backup 0200 weekdays / Saturday at 6am.",
+        "Please run backup 0200 Mon-Fri Sat 6am.", "Please run backup 0200 daily starting tomorrow at 3pm.",
+        "Please run backup 0200 every day at 6pm too.",
     ])
     func otherPromptsWithTwoTimesStayRefused(prompt: String) {
         let reason: String? = if case .refused(let refusal) = schedule(request(prompt)) { refusal.reason } else { nil }

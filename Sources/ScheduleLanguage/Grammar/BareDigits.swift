@@ -41,9 +41,18 @@ struct BareDigits {
                 reader.isMark($0, ",-") || reader.isWord($0, "at by")
             }
         }
-        // In "backup 0200 weekdays and Saturday at 6am", a round number is probably the time of the first days.
-        let between = stride(from: phrase.first?.lowerBound ?? first, to: time.range.lowerBound - 1, by: 1)
-        if reader.number(first)?.isMultiple(of: 5) == true, between.contains(where: reader.isJoint) { return [] }
+        let days = phrase.map(\.lowerBound).reduce(time.range.lowerBound, min)..<time.range.lowerBound
+        let addsTime = namesSeveralDays(days) || reader.after(time.range.upperBound, "too|also|as well") != nil
+        // A round number can be the first of two times: "backup 0200 weekdays and Saturday at 6am".
+        if addsTime, reader.number(first)?.isMultiple(of: 5) == true { return [] }
         return isOnePhrase ? doubtful.flatMap(\.range).filter(reader.isHourOfDay) : []
+    }
+
+    private func namesSeveralDays(_ range: Range<Int>) -> Bool {
+        let names = range.count {
+            reader.weekday($0) != nil || reader.dayGroup($0) != nil
+                || reader.isWord($0, "today tomorrow day daily night nightly")
+        }
+        return names > 1 || reader.mentions("and then plus also except but starting from", in: range)
     }
 }
