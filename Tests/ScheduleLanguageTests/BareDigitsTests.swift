@@ -52,7 +52,7 @@ import Testing
         "Please run backup 0200 weekdays and Saturday at 6am.", "Please run backup 0900 today, tomorrow at 3pm.",
         "Please run backup 0200 daily except Sunday at 6am.", "Please run backup 0200 weekdays / Saturday at 6am.",
         "Please run backup 0200 Mon-Fri Sat 6am.", "Please run backup 0200 daily starting tomorrow at 3pm.",
-        "Please run backup 0200 every day at 6pm too.",
+        "Please run backup 0200 every day at 6pm too.", "Please feed the cat 0700 every day, evening at 6.",
     ])
     func otherPromptsWithTwoTimesStayRefused(prompt: String) {
         let reason: String? = if case .refused(let refusal) = schedule(request(prompt)) { refusal.reason } else { nil }

@@ -52,6 +52,7 @@ struct BareDigits {
         let names = range.count {
             reader.weekday($0) != nil || reader.dayGroup($0) != nil
                 || reader.isWord($0, "today tomorrow day daily night nightly")
+                || reader.partOfDay($0) != nil && reader.isMark($0 - 1)
         }
         return names > 1 || reader.mentions("and then plus also except but starting from", in: range)
     }
