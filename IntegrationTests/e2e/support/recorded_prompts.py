@@ -70,3 +70,28 @@ def test_digits_and_hints(scheduler0_mock, level):
             scheduler0_mock.call("POST", "sentence", {"text": prompt})
     scheduler0_mock.requests()
     read_usage(scheduler0_mock)
+
+
+@pytest.mark.parametrize("level", ["1.0", "1.2"])
+def test_quantities(scheduler0_mock, level):
+    scheduler0_mock.settings(api_level=level)
+    for prompt in (
+        "Please send up to 10 emails every hour.",
+        "Please scale up to 10 workers every day at 8am.",
+        "Please send between 5 and 10 emails every hour.",
+        "Please run backup 0200 March 1, March 2 at 6am.",
+        "Delete completed jobs every day at 2am",
+    ):
+        for path in ("prompt", "ai/prompt", "ai/schedule"):
+            api(scheduler0_mock, "POST", path, {**JOB, "prompt": prompt})
+        with suppress(MockError):
+            scheduler0_mock.call("POST", "sentence", {"text": prompt})
+    read_usage(scheduler0_mock)
+
+
+def test_replaced_fault(scheduler0_mock):
+    for status in (500, 503):
+        scheduler0_mock.fault("status", status=status, times=1)
+    send(scheduler0_mock, ["ai/prompt"])
+    scheduler0_mock.call("GET", "faults")
+    read_usage(scheduler0_mock)
