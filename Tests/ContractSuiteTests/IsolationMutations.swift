@@ -4,7 +4,7 @@ import WireJSON
 /// Ways in which one account's rows reach another.
 enum IsolationMutations {
     static let all: [Mutation] =
-        counts + writes + [
+        counts + writes + features + [
             Mutation(
                 "the prompt log has another account's label", sees: "prompt-log", of: ["listPromptRequests"],
                 .set(200, "/data/requests/*/account_id", 1)),
@@ -45,6 +45,20 @@ enum IsolationMutations {
             )
             .that(.fails("an update cannot give a job another account's executorId"))
         ]
+
+    private static let features: [Mutation] = [
+        ("addFeatureToAccount", 201), ("removeFeatureFromAccount", 204), ("addAllFeaturesToAccount", 200),
+        ("removeAllFeaturesFromAccount", 200),
+    ].map { operation, status in
+        Mutation(
+            "\(operation) changes every account", sees: "features", of: [operation],
+            .also(status) { request in
+                var request = atHome(request)
+                request.url.replace(/accounts\/\d+/, with: "accounts/457")
+                return request
+            }
+        ).that(.fails("\(operation) leaves other accounts alone"))
+    }
 
     /// The same request by the operator in the suite's first account, which follows the default seed's account 456.
     private static func atHome(_ request: TransportRequest) -> TransportRequest {

@@ -5,7 +5,8 @@ import WireJSON
 enum Mutations {
     static let all: [Mutation] =
         envelope + fields + statuses + lists + writes + rights + secrets + meanings + SubtleMutations.all
-        + WriteMutations.all + InputMutations.all + IsolationMutations.all + RunMutations.all + EffectMutations.all
+        + WriteMutations.all + InputMutations.all + IsolationMutations.all + ClientFormMutations.all + RunMutations.all
+        + EffectMutations.all
         + SideEffectMutations.all + ToleranceMutations.all + Variations.all
 
     // MARK: - Around the response

@@ -32,7 +32,9 @@ enum ExchangeDeviation: Int, CaseIterable {
 
     /// Whether both the request and the failure are exactly those of this quirk.
     func explains(_ finding: Finding) -> Bool {
-        guard let exchange = finding.exchange, let operation = finding.operationID else { return false }
+        guard let exchange = finding.exchange, let operation = finding.builtInOperationID ?? finding.operationID else {
+            return false
+        }
         let isBodyAtFault =
             !finding.violations.isEmpty && finding.violations.allSatisfy { $0.location == .responseBody }
         let isClosed = exchange.status == nil && exchange.responseBody == .connectionClosed

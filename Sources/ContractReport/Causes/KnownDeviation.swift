@@ -27,7 +27,7 @@ package struct KnownDeviation: Sendable, Hashable {
 
     package func explains(_ finding: Finding) -> Bool {
         if ExchangeDeviation(rawValue: row)?.explains(finding) == true { return true }
-        guard let check = finding.checkName, finding.fault == nil else { return false }
+        guard let check = finding.builtInCheckName ?? finding.checkName, finding.fault == nil else { return false }
         return signs.contains { sign in
             sign.symptom.shows(in: finding) && TitlePattern(sign.check).wildcards(in: check) != nil
                 && (sign.body.isEmpty || finding.exchange?.responseBody.bytes.firstRange(of: sign.body.utf8) != nil)

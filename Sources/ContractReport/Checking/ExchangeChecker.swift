@@ -27,6 +27,15 @@ package struct ExchangeChecker: Sendable {
         return checked
     }
 
+    /// Validates only the response, for a caller that has found the operation itself.
+    package func checkResponse(_ exchange: RecordedExchange, of operation: Operation) -> CheckedExchange {
+        var checked = CheckedExchange(operation: operation)
+        let body = try? JSON.parse(exchange.requestBody.bytes)
+        checked.input = inputs.of(operation, in: document).sort(query: exchange.query, body: body)
+        checkResponse(exchange, operation, nil, into: &checked)
+        return checked
+    }
+
     private func checkRequest(_ recorded: RecordedExchange) -> CheckedExchange {
         let url = URLParts(requestTarget: recorded.url)
         let bytes = recorded.requestBody.bytes

@@ -46,6 +46,15 @@ extension Coverage {
         provocablePairCount == 0 ? 0 : Double(seenProvocablePairCount) * 100 / Double(provocablePairCount)
     }
 
+    package var withheldPairCount: Int { unseenPairs.count(where: withheld.contains) }
+
+    /// The percentage that `--min-coverage` judges. A withheld response counts as seen, because leaving it out could
+    /// also make a run miss a minimum that it meets when the write is sent.
+    var gatedPercentage: Double {
+        let credited = seenProvocablePairCount + withheldPairCount
+        return provocablePairCount == 0 ? 0 : Double(credited) * 100 / Double(provocablePairCount)
+    }
+
     /// The percentage of documented responses that were seen, or 0 if there are none.
     package var percentage: Double {
         let all = documentedPairCount

@@ -65,6 +65,8 @@ package struct Coverage: Sendable, Hashable {
     /// The responses that a client can trigger with requests alone. Nil means all of them. The others depend on
     /// conditions that a client cannot create.
     package var provocable: Set<Pair>?
+    /// The ``provocable`` responses of the custom writes that the run was not allowed to send.
+    package var withheld: Set<Pair> = []
     /// Why a pair was not seen, as far as the checks can tell.
     package var reasons: [Pair: String] = [:]
 

@@ -38,6 +38,9 @@ package struct Finding: Sendable, Hashable {
     /// ``Check/fullName`` of the check it belongs to.
     package var checkName: String?
     package var operationID: String?
+    /// What those two were before ``OperationNames`` replaced them.
+    var builtInCheckName: String?
+    var builtInOperationID: String?
     /// Where the exchange came from, such as a user's test or an entry of a HAR file.
     package var source: String?
     /// This is nil if the finding is not about a single exchange.

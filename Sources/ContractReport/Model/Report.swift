@@ -27,6 +27,7 @@ package struct Report: Sendable {
     package var baseline: Baseline?
     /// The deviations that the server under test is known to have. They do not fail the run.
     package var knownDeviations: [KnownDeviation] = []
+    package var operationNames = OperationNames()
     /// Findings that were counted but not kept, see ``findingLimit``.
     package var omitted: [Finding.Severity: Int] {
         omittedByKind.values.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
@@ -67,7 +68,7 @@ package struct Report: Sendable {
     /// Why the findings say nothing about the server in its usual state, so that no baseline may be written from them.
     package var outage: String?
     private(set) var hasEndedEarly = false
-    /// The run fails if ``Coverage/provocablePercentage`` is below this.
+    /// The run fails if ``Coverage/gatedPercentage`` is below this.
     package var minimumCoverage: Double?
     package var operationGate = OperationGate()
 
@@ -112,6 +113,7 @@ package struct Report: Sendable {
                 check.outcome = .skipped(reason: "\(finding.severity.again): \(FindingText(finding.kept()).label)")
             }
         }
+        check = operationNames.applied(to: check)
         checks.append(check)
         return check
     }
@@ -157,7 +159,7 @@ package struct Report: Sendable {
 
     /// Returns the finding with the severity that this report's options, known deviations and baseline give it.
     private mutating func judged(_ finding: Finding, in check: Check? = nil) -> Finding {
-        var finding = finding.settled
+        var finding = operationNames.applied(to: finding).settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
         let chosen = finding.neverFails ? nil : severities[finding.kind]
         finding.severity = isAccepted ? .accepted : chosen ?? finding.severity
@@ -165,7 +167,7 @@ package struct Report: Sendable {
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation
             finding.severity = .deviation
-        } else if baseline?.accepts(finding, in: check) == true {
+        } else if baseline?.accepts(finding, in: check.map(operationNames.applied)) == true {
             finding.severity = .accepted
         }
         return finding
@@ -231,6 +233,9 @@ package struct Report: Sendable {
     /// Notes that something was not checked.
     package mutating func addUnchecked(_ reason: String) { addUnchecked(reason, count: 1) }
 
+    /// The size of the document limits these, so all are kept.
+    package mutating func addUnchecked(partOfDocument reason: String) { unchecked[reason, default: 0] += 1 }
+
     package mutating func addUnchecked(in checked: CheckedExchange) {
         for reason in checked.unchecked { addUnchecked(reason) }
         uncheckedBodyCount += checked.uncheckedBodyCount
@@ -260,7 +265,7 @@ package struct Report: Sendable {
     /// Whether the user has asked for a minimum of statuses or of operations.
     package var hasMinimum: Bool { minimumCoverage != nil || operationGate.minimum != nil }
 
-    package var isCoveredEnough: Bool { minimumCoverage.map { coverage.provocablePercentage >= $0 } ?? true }
+    package var isCoveredEnough: Bool { minimumCoverage.map { coverage.gatedPercentage >= $0 } ?? true }
 }
 
 /// Findings that share a key are grouped.

@@ -63,7 +63,7 @@ struct ReportWords {
         let coverage = report.coverage
         let gate = report.operationGate
         if !report.isCoveredEnough, let minimum = report.minimumCoverage {
-            reasons.append("coverage \(Self.shortfall(coverage.provocablePercentage, minimum))")
+            reasons.append("coverage \(Self.shortfall(coverage.gatedPercentage, minimum))")
         }
         if !gate.isMet(by: coverage), let minimum = gate.minimum {
             let all = gate.required(in: coverage).count

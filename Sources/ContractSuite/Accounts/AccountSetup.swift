@@ -43,6 +43,7 @@ struct AccountSetup: Sendable {
                 return (accounts: accounts, id: try await accounts.account(for: .home, tokens: tokens))
             }
             if let own {
+                recorder.state.withLock { $0.permissions.hasOwnAccount = true }
                 await own.accounts.provideExecutions(in: own.id, recorder, timeout: options.timeout)
                 return (own.accounts, own.id)
             }
@@ -107,8 +108,8 @@ struct AccountSetup: Sendable {
     func lackingScopes(_ client: Scheduler0) async -> Set<Scope> {
         var lacking: Set<Scope> = []
         for scope in Self.workingScopes {
-            let operation = recorder.document.operations.first {
-                $0.scope == scope && $0.hasIntegerID && !$0.isHarmful
+            let operation = (recorder.operations.documented + recorder.operations.omitted).first {
+                $0.scope == scope && $0.hasIntegerID && !$0.isCustom
             }
             guard let operation else { continue }
             let request = TransportRequest(

@@ -74,6 +74,9 @@ enum SkipReason {
     static let noAIQuota = "the account's monthly AI quota is exhausted"
     static let leavesAccount = "would leave another account behind: runs only the first time"
 
+    static let unknownWrite =
+        "sends a write that the suite does not know: needs --may-harm, the operator's login and no --account-id"
+
     static func needsMayHarm(_ harm: String) -> String {
         "\(harm): needs --may-harm, which is only for a cluster that can be thrown away"
     }

@@ -26,8 +26,9 @@ struct MockProof {
 
     private func isServedByTheMock(_ method: String, _ path: String) async -> Bool {
         let query = "contractRun=\(recorder.runMark)"
+        let caller: RawCaller = method == "GET" ? .client(client) : .nobody
         let request = TransportRequest(
-            method: method, url: "\(client.baseURL)\(path)?\(query)", headers: RawCaller.client(client).headers)
+            method: method, url: "\(client.baseURL)\(path)?\(query)", headers: caller.headers)
         guard let response = try? await recorder.unrecorded(request, timeout: timeout),
             let log = await control("requests?method=\(method)&path=\(path)&limit=100")?["requests"]?.arrayValue,
             let entry = log.last(where: { $0["query"]?.stringValue == query }), let id = entry["id"]?.intValue,

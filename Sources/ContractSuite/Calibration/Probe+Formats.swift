@@ -40,7 +40,7 @@ extension Probe {
                 present: end.isYearOne, absent: end.isNull && job["id"] != nil, "an unset date is \(end.text)")
         },
         Probe("no-allow-header") { server in
-            let response = try await server.test.raw("POST", "/healthcheck", isDocumented: false)
+            let response = try await server.test.raw("POST", "/healthcheck", as: .nobody, isDocumented: false)
             let allow = response.header("Allow")
             return Result(
                 present: response.status == 405 && allow == nil,

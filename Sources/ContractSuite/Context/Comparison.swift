@@ -30,17 +30,12 @@ struct Comparison: Sendable {
 
     /// Compares the `data` of successful responses to a request. `path` is what follows `/api/v1`.
     init(_ path: String, method: String = "GET", _ test: TestContext) {
-        let builtIn = test.recorder.builtInDocument.operation(method, path)
-        let users = test.document.operation(method, path)
-        outline = builtIn?.dataOutline
-        usersOutline = users?.dataOutline
-        names = (builtIn ?? users)?.literalSegments ?? []
         recorder = test.recorder
-        // The user's `/jobs/summary` matches the built-in `/jobs/{id}`.
-        if let users, builtIn?.pathParameterCount != users.pathParameterCount {
-            isCustom = true
-            names = [users.id]
-        }
+        guard let operation = test.operations.operation(method, path) else { return }
+        outline = operation.builtIn?.dataOutline
+        usersOutline = operation.contract.dataOutline
+        isCustom = operation.isCustom
+        names = isCustom ? [operation.name] : operation.literalSegments
     }
 
     /// Names the value in the report, as in `credentials.lastUse`.
@@ -139,17 +134,7 @@ extension JSON {
     private static let emptyValues: [JSON] = [.null, "", 0, false, [], [:]]
 }
 
-extension OpenAPIDocument {
-    /// `path` is what follows `/api/v1`, with its query.
-    func operation(_ method: String, _ path: String) -> Operation? {
-        let match = match(method: method, path: "/api/v1" + path.prefix { $0 != "?" })
-        return if case .operation(let operation, _) = match { operation } else { nil }
-    }
-}
-
 extension Operation {
-    fileprivate var pathParameterCount: Int { pathTemplate.count { $0 == "{" } }
-
     fileprivate var dataOutline: SchemaOutline? {
         response(for: 200)?.content.first?.schema.flatMap { SchemaOutline($0).fields["data"] }
     }

@@ -49,9 +49,10 @@ extension TestContext {
     /// Sends a request as it is. `path` is what follows `/api/v1`, with its query.
     func raw(
         _ method: String, _ path: String, _ body: JSON? = nil, text: String? = nil, as caller: RawCaller? = nil,
-        isDocumented: Bool = true
+        contentType: String? = nil, isDocumented: Bool = true
     ) async throws -> RawResponse {
-        let request = rawRequest(method, path, text.map { Array($0.utf8) } ?? body?.serialized() ?? [], caller)
+        let bytes = text.map { Array($0.utf8) } ?? body?.serialized() ?? []
+        let request = rawRequest(method, path, bytes, caller, contentType: contentType)
         let response = try await recorder.exchange(request, timeout: options.timeout, isDocumented: isDocumented)
         return RawResponse(response, source: recorder.last)
     }
@@ -67,7 +68,7 @@ extension TestContext {
     }
 
     func rawRequest(
-        _ method: String, _ path: String, _ body: [UInt8], _ caller: RawCaller?
+        _ method: String, _ path: String, _ body: [UInt8], _ caller: RawCaller?, contentType: String? = nil
     ) -> TransportRequest {
         var headers = (caller ?? .client(client)).headers
         // An operator's X-Account-ID must match the account in the path, or be absent. Read in source: server-behaviour
@@ -80,7 +81,7 @@ extension TestContext {
         }
         return TransportRequest(
             method: method, url: "\(client.baseURL)/api/v1\(path)",
-            headers: headers + [HeaderField("Content-Type", "application/json")], body: body)
+            headers: headers + [HeaderField("Content-Type", contentType ?? "application/json")], body: body)
     }
 
     /// Expects the response to have `status`, and warns if its message lacks `word`.

@@ -22,7 +22,7 @@ struct TestContext: Sendable {
     /// Is called after a check has failed, and may give it a finding that names the real cause.
     var explainFailure: (@Sendable () async -> Void)?
 
-    var document: OpenAPIDocument { recorder.document }
+    var operations: MatchedOperations { recorder.operations }
     var author: String { recorder.author }
     var home: Caller { callers.home }
     /// The client for most requests. It may read, write and execute in the home account.
@@ -32,6 +32,12 @@ struct TestContext: Sendable {
 
     /// Whether the suite may use executions of the home account's quota.
     var maySpendExecutions: Bool { callers.ownsHome || permissions.allow(.usersExecutions) }
+
+    /// The operations that are safe to send when an error response is expected. Destructive ones need `--may-harm`,
+    /// because a faulty server might carry them out.
+    var refusableOperations: [SuiteOperation] {
+        operations.documented.filter { permissions.allow(.cluster) || !$0.isHarmful }
+    }
 
     // MARK: - Checks
 
@@ -106,7 +112,7 @@ struct TestContext: Sendable {
     /// A deprecated path that the server does not have is one skipped check, in place of all the checks of that path.
     private func skipsAbsentDeprecatedPath(_ operationID: String?) -> Bool {
         guard let operationID, recorder.state.withLock({ $0.routes.contains(operationID) }),
-            let operation = document.operation(id: operationID), operation.isDeprecated
+            let operation = operations[operationID], operation.isDeprecated
         else { return false }
         if recorder.state.withLock({ $0.routes.reportedAsOptional.insert(operationID).inserted }) {
             skip(

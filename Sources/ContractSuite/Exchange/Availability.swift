@@ -33,13 +33,13 @@ struct Availability: Sendable {
         }
     }
 
-    func outage(given coverage: Coverage) -> String? {
-        let affected = coverage.rows.first { row in
-            let lost = losses[row.operationID, default: 0]
+    func outage(of operations: MatchedOperations, given routes: MissingRoutes) -> String? {
+        let affected = (operations.documented + operations.omitted).first { operation in
+            let lost = losses[operation.id, default: 0]
             // One lost response does not show that an operation never works.
-            if lost == 1 || refused.contains(row.operationID) { return true }
-            return (lost > 0 || withoutModel.contains(row.operationID)) && row.seen.keys.contains { $0 < 300 }
+            if lost == 1 || refused.contains(operation.id) { return true }
+            return (lost > 0 || withoutModel.contains(operation.id)) && routes.hasServed(operation.id)
         }
-        return affected.map { "the server was unavailable for a request of \($0.operationID)" }
+        return affected.map { "the server was unavailable for a request of \($0.name)" }
     }
 }

@@ -9,6 +9,8 @@ struct MissingRoutes: Sendable {
     /// The deprecated operations whose absence a skipped check has reported.
     var reportedAsOptional: Set<String> = []
 
+    func hasServed(_ operationID: String) -> Bool { served.contains(operationID) }
+
     func contains(_ operationID: String) -> Bool { missing[operationID] != nil }
 
     /// - Returns: Whether the response is the router's own 404 or 405, for an operation that has never succeeded.
@@ -21,8 +23,8 @@ struct MissingRoutes: Sendable {
     }
 
     /// Adds one finding for all the missing routes, and a note that lists them. A deprecated path is optional.
-    func add(to report: inout Report, document: OpenAPIDocument) {
-        let operations = document.operations.filter { contains($0.id) && !$0.isDeprecated }
+    func add(to report: inout Report, documented: [SuiteOperation]) {
+        let operations = documented.filter { contains($0.id) && !$0.isDeprecated }
         guard !operations.isEmpty else { return }
         var finding = Finding(
             .response, cause: Finding.missingRouteCause,
@@ -34,13 +36,15 @@ struct MissingRoutes: Sendable {
             finding.exchange = missing[operation.id]
             report.add(finding)
         }
-        report.notes.append("missing routes: \(names(of: operations, in: document).joined(separator: ", "))")
+        report.notes.append("missing routes: \(names(of: operations, in: documented).joined(separator: ", "))")
     }
 
     /// `/executors` where nothing under that prefix is served, otherwise `POST /credentials/{id}/archive`.
-    private func names(of operations: [Operation], in document: OpenAPIDocument) -> [String] {
-        func prefix(_ operation: Operation) -> String { "/\(operation.pathTemplate.dropFirst().prefix { $0 != "/" })" }
-        let working = Set(document.operations.filter { served.contains($0.id) }.map(prefix))
+    private func names(of operations: [SuiteOperation], in documented: [SuiteOperation]) -> [String] {
+        func prefix(_ operation: SuiteOperation) -> String {
+            "/\(operation.pathTemplate.dropFirst().prefix { $0 != "/" })"
+        }
+        let working = Set(documented.filter { served.contains($0.id) }.map(prefix))
         var seen: Set<String> = []
         return operations.map { working.contains(prefix($0)) ? "\($0.method) \($0.pathTemplate)" : prefix($0) }
             .filter { seen.insert($0).inserted }

@@ -6,7 +6,7 @@ import WireJSON
 /// Checks what no schema can express: that a response has the requested row, and only rows of the requested account.
 enum Ownership {
     static func violation(
-        of exchange: RecordedExchange, _ operation: Operation, _ answer: JSON?, _ known: RowGuard.Memory
+        of exchange: RecordedExchange, _ operation: SuiteOperation, _ answer: JSON?, _ known: RowGuard.Memory
     ) -> Finding.Expectation? {
         guard let status = exchange.status, status < 300, let data = answer?["data"] else { return nil }
         let asked = operation.hasIntegerID ? pathID(exchange.path, operation) : nil
@@ -26,7 +26,7 @@ enum Ownership {
         return .init(expected: "rows of account \(account) only", found: "one of account \(foreign)", about: .ownRows)
     }
 
-    private static func pathID(_ path: String, _ operation: Operation) -> Int64? {
+    private static func pathID(_ path: String, _ operation: SuiteOperation) -> Int64? {
         // Segments are counted from the end, because a world or a gateway may add a prefix to the path.
         let behind = operation.pathTemplate.split(separator: "/").reversed().prefix { $0 != "{id}" }.count
         return path.split(separator: "/").dropLast(behind).last.flatMap { Int64($0) }

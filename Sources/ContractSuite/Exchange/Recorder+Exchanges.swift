@@ -103,7 +103,15 @@ extension Recorder {
     }
 
     private func operationID(of request: TransportRequest) -> String? {
-        checker.operationID(of: RecordedExchange(method: request.method, url: request.url, status: nil))
+        operation(request.method, url: request.url)?.id
+    }
+
+    private func operationID(of exchange: RecordedExchange) -> String? {
+        operation(exchange.method, url: exchange.url)?.id
+    }
+
+    func operation(_ method: String, url: String) -> SuiteOperation? {
+        target.apiPath(of: url).flatMap { operations.operation(method, $0) }
     }
 
     /// Sends a request with throttling and retries. `rest` is how long to wait before the next request.
@@ -170,12 +178,12 @@ extension Recorder {
                     Finding(
                         // With Retry-After a client can recover, so the rejection is only a warning.
                         severity: retryAfter == nil ? .violation : .warning,
-                        operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
+                        operationID: operationID(of: exchange), exchange: exchange, fault: fault))
             case .take, .rest: flushRefusals(&state, hasRecovered: fault == nil)
             case .stop(let reason):
                 // A run that ends early must not pass.
                 state.refusals.append(
-                    Finding(operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
+                    Finding(operationID: operationID(of: exchange), exchange: exchange, fault: fault))
                 for index in state.refusals.indices { state.refusals[index].severity = .violation }
                 flushRefusals(&state, hasRecovered: false)
                 state.end = state.end ?? reason
@@ -208,7 +216,7 @@ extension Recorder {
             if case .stop(let reason) = state.pace.step(after: fault, isRead: false, at: .now) {
                 state.end = state.end ?? reason
             }
-            let operationID = checker.operationID(of: exchange)
+            let operationID = operationID(of: exchange)
             state.report.exchangeCount += 1
             state.last = Recorded(exchange: exchange, operationID: operationID, json: nil)
             state.seen.findings.append(Finding(operationID: operationID, exchange: exchange, fault: fault))

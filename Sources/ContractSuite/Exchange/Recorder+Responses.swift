@@ -15,13 +15,14 @@ import WireJSON
 /// The rules that apply to every response.
 extension Recorder {
     func note(_ exchange: RecordedExchange, isDocumented: Bool) {
-        let checked = isDocumented ? checker.check(exchange) : CheckedExchange(operation: nil)
-        let json = isDocumented ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
+        let operation = isDocumented ? operation(exchange.method, url: exchange.url) : nil
+        let checked = operation.map { validator.check(exchange, of: $0) } ?? CheckedExchange(operation: nil)
+        let json = operation != nil ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
         let fault = RateLimit.fault(of: exchange)
         state.withLock { state in
             state.report.exchangeCount += 1
-            state.last = Recorded(exchange: exchange, operationID: checked.operation?.id, json: json)
-            if let operation = checked.operation, state.routes.note(exchange, of: operation.id) {
+            state.last = Recorded(exchange: exchange, operationID: operation?.id, json: json)
+            if let operation, state.routes.note(exchange, of: operation.id) {
                 state.seen.skipReason = SkipReason.missingRoute
                 return
             }
@@ -29,34 +30,37 @@ extension Recorder {
                 state.seen.skipReason = "the server does not allow HEAD, which is optional"
                 return
             }
-            if Self.isRefusedInSystemAccount(exchange, checked.operation?.id, json) {
+            if Self.isRefusedInSystemAccount(exchange, operation?.id, json) {
                 state.seen.skipReason = SkipReason.systemRows
             }
             state.seen.exhaustion = state.seen.exhaustion ?? Self.exhaustion(exchange.status, json)
-            if let operation = checked.operation, let status = exchange.status {
-                state.report.coverage.record(operationID: operation.id, status: status, body: json)
-                state.report.coverage.record(checked.input, operationID: operation.id)
+            if let operation, let status = exchange.status {
+                state.report.coverage.record(operationID: operation.name, status: status, body: json)
+                state.report.coverage.record(checked.input, operationID: operation.name)
                 state.report.addUnchecked(in: checked)
                 if status == 403 { noteRefusal(exchange, operation, &state) }
             }
             let suspect = (fault ?? (exchange.method == "GET" ? state.hiddenCache : nil)).map {
-                Finding(operationID: checked.operation?.id, exchange: exchange, fault: $0)
+                Finding(operationID: operation?.id, exchange: exchange, fault: $0)
             }
             state.seen.suspect = state.seen.suspect ?? suspect
             // A cached response may be stale or meant for another caller, so it says nothing about the server.
             if exchange.method == "GET", let suspect, case .cached = suspect.fault { return }
             if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
             // The suite sends invalid requests on purpose, so only findings about responses count.
-            state.seen.findings += Finding.joiningRenamedField(checked.responseFindings(exchange))
-            if let finding = checked.operation.flatMap({ RepeatedRows.finding(in: exchange, $0, json) }) {
+            for var finding in Finding.joiningRenamedField(checked.responseFindings(exchange)) {
+                finding.operationID = operation?.id
+                state.seen.findings.append(finding)
+            }
+            if let finding = operation.flatMap({ RepeatedRows.finding(in: exchange, $0, json) }) {
                 state.seen.findings.append(finding)
             }
             for expectation in [
-                checked.operation.flatMap { Ownership.violation(of: exchange, $0, json, state.guarded) },
+                operation.flatMap { Ownership.violation(of: exchange, $0, json, state.guarded) },
                 Self.shown(state.secrets, in: exchange.responseBody.bytes),
             ].compactMap(\.self) {
                 state.seen.findings.append(
-                    Finding(operationID: checked.operation?.id, exchange: exchange, expectation: expectation))
+                    Finding(operationID: operation?.id, exchange: exchange, expectation: expectation))
             }
         }
     }
@@ -76,8 +80,7 @@ extension Recorder {
         return status == 429 && message.contains("monthly AI") ? SkipReason.noAIQuota : nil
     }
 
-    private func noteRefusal(_ exchange: RecordedExchange, _ operation: OpenAPIContract.Operation, _ state: inout State)
-    {
+    private func noteRefusal(_ exchange: RecordedExchange, _ operation: SuiteOperation, _ state: inout State) {
         let key = exchange.requestHeaders["X-API-Key"]
         guard let excused = state.excused, let scope = operation.scope, excused.scopes.contains(scope),
             key == excused.key

@@ -83,11 +83,10 @@ final class Recorder: Transport {
         let name: String
     }
 
-    let document: OpenAPIDocument
-    let builtInDocument: OpenAPIDocument
+    let operations: MatchedOperations
     let target: SuiteTarget
     let inner: any Transport
-    let checker: ExchangeChecker
+    let validator: ResponseValidator
     let state: Mutex<State>
     /// Identifies this run in the names of its rows. It is the start time in milliseconds, in hexadecimal.
     let runMark: String
@@ -101,23 +100,23 @@ final class Recorder: Transport {
     var author: String { "\(Self.anyAuthor) \(runMark)" }
 
     init(
-        document: OpenAPIDocument, builtInDocument: OpenAPIDocument, source: JSON?, target: SuiteTarget,
-        options: SuiteOptions,
+        operations: MatchedOperations, source: JSON?, target: SuiteTarget, options: SuiteOptions,
         wall: @escaping @Sendable () -> Instant
     ) {
         let startedAt = wall()
         self.wall = wall
         userAgent = options.userAgent
-        self.document = document
-        self.builtInDocument = builtInDocument
+        self.operations = operations
         self.target = target
         inner = target.transport ?? HTTPTransport.shared
-        checker = ExchangeChecker(document: document)
+        validator = ResponseValidator(operations)
         runMark = String(startedAt.milliseconds, radix: 16)
+        let document = operations.usersDocument
         var report = Report(
             kind: .suite, target: target.baseURL, document: document,
             coverage: Coverage(of: document, source: source), startedAt: startedAt)
         report.minimumCoverage = options.minimumCoverage
+        report.operationNames = operations.names
         report.baseline = options.baseline
         report.knownDeviations = ExpectedQuirks(options).deviations
         let pace = Pace(rate: options.rate, maximumWait: options.maximumWait)

@@ -12,14 +12,13 @@ package import WireJSON
 package struct Suite: Sendable {
     private let target: SuiteTarget
     private let options: SuiteOptions
-    private let document: OpenAPIDocument
-    private let builtInDocument: OpenAPIDocument
+    private let operations: MatchedOperations
     private let source: JSON?
     private let wall: @Sendable () -> Instant
 
     /// - Parameters:
     ///   - source: The document's JSON, for the coverage of response fields.
-    ///   - builtInDocument: Tells which fields are custom ones, if `document` may be the user's own.
+    ///   - builtInDocument: Says what each operation is, if `document` may be the user's own.
     ///   - wall: Returns the current wall-clock time.
     package init(
         target: SuiteTarget, options: SuiteOptions = .init(), document: OpenAPIDocument, source: JSON? = nil,
@@ -28,8 +27,7 @@ package struct Suite: Sendable {
         self.wall = wall
         self.target = target
         self.options = options
-        self.document = document
-        self.builtInDocument = builtInDocument ?? document
+        operations = MatchedOperations(users: document, builtIn: builtInDocument ?? document)
         self.source = source
     }
 
@@ -58,7 +56,7 @@ package struct Suite: Sendable {
             // A terminal shows only the first notes.
             let others = report.notes
             report.notes = []
-            routes.add(to: &report, document: document)
+            routes.add(to: &report, documented: operations.documented)
             if left > 0 {
                 report.notes.append("\(left) test \(left == 1 ? "row" : "rows") could not be deleted")
             }
@@ -71,7 +69,7 @@ package struct Suite: Sendable {
                         + "list; review them, and write it again with --write-baseline")
             }
             report.isWhole = isWhole
-            report.outage = report.outage ?? availability.outage(given: report.coverage)
+            report.outage = report.outage ?? availability.outage(of: operations, given: routes)
             if report.outage == nil { report.noteWhatIsGone() }
             report.verdictRemarks = aftermath
             if !report.isInterrupted, let reason = RunScenario.whyUnchecked(in: report) {
@@ -100,9 +98,7 @@ package struct Suite: Sendable {
     package static let leftoverPrefix = "left on the server: "
 
     func session(_ progress: @escaping @Sendable (Check) -> Void) -> Session {
-        let recorder = Recorder(
-            document: document, builtInDocument: builtInDocument, source: source, target: target, options: options,
-            wall: wall)
+        let recorder = Recorder(operations: operations, source: source, target: target, options: options, wall: wall)
         return Session(recorder: recorder, options: options, progress: progress)
     }
 
@@ -161,7 +157,7 @@ package struct Suite: Sendable {
         if let end, recorder.report.counts.passed == 0 { throw CouldNotRun("\(target.baseURL): \(end)") }
         UntriedParts.list(in: recorder)
         let interval = recorder.interval
-        let permissions = recorder.permissions
+        let (permissions, withheld) = recorder.state.withLock { ($0.permissions, $0.guarded.withheldWrites) }
         recorder.change { report in
             if let end {
                 report.notes.append("\(end): not all scenarios ran")
@@ -177,7 +173,8 @@ package struct Suite: Sendable {
                 report.notes.append(
                     "\(known) of the violations match known deviations of the real server; see --profile server")
             }
-            UnseenResponses.explain(&report, document: document, callers: callers, permissions, isWhole: isWhole)
+            UnseenResponses.explain(
+                &report, operations, withheld: withheld, callers: callers, permissions, isWhole: isWhole)
         }
     }
 }

@@ -24,6 +24,12 @@ package struct SuiteTarget: Sendable {
         return key.map { .key($0.key, secret: $0.secret) }
     }
 
+    /// What follows `/api/v1` in the path of a request to this server, or nil if the request is outside the API.
+    func apiPath(of url: String) -> String? {
+        let (path, root) = (URLParts(url).path, URLParts(baseURL).path + "/api/v1")
+        return path.hasPrefix(root + "/") ? String(path.dropFirst(root.count)) : nil
+    }
+
     /// - Parameter baseURL: May end in `/api/v1`, as the base URLs of some clients do.
     package init(
         baseURL: String, key: (key: String, secret: String)? = nil,

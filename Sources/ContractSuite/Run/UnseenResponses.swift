@@ -6,18 +6,22 @@ import WireJSON
 /// Why a documented response was not seen.
 enum UnseenResponses {
     static func explain(
-        _ report: inout Report, document: OpenAPIDocument, callers: Callers, _ permissions: Permissions, isWhole: Bool
+        _ report: inout Report, _ operations: MatchedOperations, withheld: Set<String>, callers: Callers,
+        _ permissions: Permissions, isWhole: Bool
     ) {
         let skipped = skipReasons(report)
         report.coverage.provocable = []
-        for operation in document.operations {
-            for response in operation.responses {
-                let pair = Coverage.Pair(operationID: operation.id, status: response.status)
+        for operation in operations.documented {
+            for response in operation.contract.responses {
+                let pair = Coverage.Pair(operationID: operation.name, status: response.status)
                 // A 403 needs a key of the suite, and those are deleted before a request that can end the node.
-                let needsDeletedKey = skipped[operation.id] == SkipReason.endsNode && response.status == .exact(403)
-                if !response.isOfTheCluster, !needsDeletedKey { report.coverage.provocable?.insert(pair) }
+                let needsDeletedKey = skipped[operation.name] == SkipReason.endsNode && response.status == .exact(403)
+                if operation.provocation(of: response) == nil, !needsDeletedKey {
+                    report.coverage.provocable?.insert(pair)
+                    if withheld.contains(operation.id) { report.coverage.withheld.insert(pair) }
+                }
                 report.coverage.reasons[pair] = reason(
-                    operation, response, callers, permissions, isWhole: isWhole, skipped[operation.id])
+                    operation, response, callers, permissions, isWhole: isWhole, skipped[operation.name])
             }
         }
         report.notes.append(provocable(report.coverage))
@@ -34,15 +38,18 @@ enum UnseenResponses {
 
     private static func provocable(_ coverage: Coverage) -> String {
         let percentage = (coverage.provocablePercentage * 10).rounded(.down) / 10
+        let withheld = coverage.withheldPairCount
         return "of \(coverage.provocablePairCount) documented responses that a request can provoke, "
             + "\(coverage.seenProvocablePairCount) were seen (\(percentage) %)"
+            + (withheld == 0 ? "" : "; --min-coverage also counts the \(withheld) of withheld writes")
     }
 
     private static func reason(
-        _ operation: Operation, _ response: Response, _ callers: Callers, _ permissions: Permissions, isWhole: Bool,
+        _ operation: SuiteOperation, _ response: Response, _ callers: Callers, _ permissions: Permissions,
+        isWhole: Bool,
         _ skipped: String?
     ) -> String {
-        switch response.extensions["x-provoked-by"]?.stringValue {
+        switch operation.provocation(of: response) {
         case "cluster": return "needs a cluster state that this run cannot cause"
         case "profile-server": return "returned only with --profile server"
         case "size": return "a size limit shared by all operations: see the scenario wire-limits"
@@ -50,9 +57,7 @@ enum UnseenResponses {
         case nil: break
         }
         if !isWhole { return "not all scenarios ran" }
-        if callers.admin == nil, operation.extensions["x-required-scope"]?.stringValue == "admin" {
-            return SkipReason.noAdmin
-        }
+        if callers.admin == nil, operation.scope == .admin { return SkipReason.noAdmin }
         if let scope = operation.scope, callers.lacking.contains(scope) { return SkipReason.noScope(scope) }
         if let skipped { return skipped }
         // The response may be one that only a caller with more rights can trigger.

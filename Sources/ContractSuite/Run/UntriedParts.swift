@@ -6,39 +6,54 @@ import Synchronization
 /// not seen working.
 enum UntriedParts {
     static func list(in recorder: Recorder) {
-        let (coverage, stored) = recorder.state.withLock { ($0.report.coverage, $0.fieldsReadBack) }
-        let successful = Set(coverage.rows.filter { $0.seen.keys.contains { $0 / 100 == 2 } }.map(\.operationID))
-        let builtIn = Dictionary(grouping: recorder.builtInDocument.operations, by: \.route)
-        var (fields, others): (Set<String>, [String]) = ([], [])
-        for operation in recorder.document.operations {
-            let known = builtIn[operation.route]?.first
-            if known?.isDeprecated == true { continue }
-            guard known != nil || successful.contains(operation.id) else {
-                let route = "\(operation.method) \(operation.pathTemplate)"
-                let name = operation.id == route ? route : "\(operation.id) (\(route))"
-                others.append("\(name), which never succeeded")
+        let (routes, stored) = recorder.state.withLock { ($0.routes, $0.fieldsReadBack) }
+        let operations = recorder.operations
+        var fields: Set<String> = []
+        var lines = operations.unreachable.map { "\($0.nameAndRoute), which has no plain path under /api/v1" }
+        for operation in operations.documented where operation.builtIn?.isDeprecated != true {
+            if operation.isCustom, !routes.hasServed(operation.id) {
+                lines.append("\(operation.contract.nameAndRoute), which \(whyUntried(operation, recorder.permissions))")
                 continue
             }
-            fields.formUnion(operation.settableFields.subtracting(known?.settableFields ?? []))
-            for parameter in operation.parameters where parameter.location == .query && !parameter.isRequired {
-                if known?.parameters.contains(where: { $0.name == parameter.name }) == true { continue }
-                others.append("the parameter \(parameter.name) of \(operation.id), which the suite does not know")
+            fields.formUnion(operation.customFields)
+            for parameter in operation.contract.parameters where parameter.location == .query && !parameter.isRequired {
+                if operation.builtIn?.parameters.contains(where: { $0.name == parameter.name }) == true { continue }
+                lines.append("the parameter \(parameter.name) of \(operation.name), which the suite does not know")
             }
         }
-        // A report limits these lines. The fields come first, because its coverage shows the others too.
-        let lines = fields.subtracting(stored).sorted().map { "\($0), which the suite never set and read back" }
-        for line in lines + others { recorder.change { $0.addUnchecked(line) } }
+        lines += fields.subtracting(stored).map { "\($0), which the suite never set and read back" }
+        for line in lines { recorder.change { $0.addUnchecked(partOfDocument: line) } }
+        guard !operations.omitted.isEmpty else { return }
+        recorder.change {
+            $0.notes.append(
+                "your document lacks \(operations.omitted.count) of the built-in operations; where a scenario used "
+                    + "one, the built-in document judged the response")
+        }
+    }
+
+    private static func whyUntried(_ operation: SuiteOperation, _ permissions: Permissions) -> String {
+        // A write to an account would also get the ID of the suite's own.
+        let needsOnlyUnknownID =
+            RowID.isUnderUnknownRow(operation.path()) && !operation.pathTemplate.hasPrefix("/accounts/")
+        guard operation.isCustomWrite, !needsOnlyUnknownID, !permissions.allow(.unknown) else {
+            return "never succeeded"
+        }
+        return "was withheld: this write needs --may-harm, the operator's login and no --account-id"
+    }
+}
+
+extension SuiteOperation {
+    /// The custom fields of the request's body, under names such as `jobs.priority`, which a row's POST and PUT share.
+    fileprivate var customFields: [String] {
+        contract.settableFields.subtracting(builtIn?.settableFields ?? [])
+            .map { (literalSegments + [$0]).joined(separator: ".") }
     }
 }
 
 extension Operation {
-    fileprivate var route: String { "\(method) \(pathPattern)" }
-
-    /// The fields of the request's body, under names such as `jobs.priority`, which a row's POST and PUT share.
     fileprivate var settableFields: Set<String> {
-        guard let schema = requestBody?.content.first?.schema else { return [] }
-        let body = SchemaOutline(schema, depth: 3)
-        let fields = (body.element ?? body).fields.filter { !$0.value.isReadOnly }.keys
-        return Set(fields.map { (literalSegments + [$0]).joined(separator: ".") })
+        guard let bodySchema else { return [] }
+        let body = SchemaOutline(bodySchema, depth: 3)
+        return Set((body.element ?? body).fields.filter { !$0.value.isReadOnly }.keys)
     }
 }

@@ -62,7 +62,7 @@ extension WebhookScenario {
     func checkBodies() async throws(Stop) {
         try await checkEach("a webhook's body matches the OpenAPI document") { webhook in
             let name = webhook.isAggregated ? "AggregatedWebhook" : "JobWebhook"
-            guard let schema = test.document.schemas[name] else {
+            guard let schema = test.operations.usersDocument.schemas[name] else {
                 throw test.skipped(because: "the OpenAPI document has no schema \(name)")
             }
             let findings = schema.validate(webhook.body).map {

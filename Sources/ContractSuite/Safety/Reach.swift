@@ -12,6 +12,8 @@ enum Reach: CaseIterable, Sendable {
     case handler
     /// The cluster's nodes, backups and secrets, and accounts other than that of `--account-id`.
     case cluster
+    /// Anything at all, because the built-in document does not have the write.
+    case unknown
     /// The life of the node that responds.
     case node
     /// The server's ability to start again, or a node or a file that the suite has not made.
@@ -25,11 +27,13 @@ struct Permissions: Sendable {
     var runsJobs = false
     var mayHarm = false
     var staysInAccount = false
+    var hasOwnAccount = false
     var hasCleanedUp = false
 
     /// Why the run may not reach so far, or nil if it may.
     func objection(to reach: Reach) -> String? {
-        if isMock { return nil }
+        // The mock has no custom write, so something else would serve it.
+        if isMock, reach != .unknown { return nil }
         switch reach {
         case .ownRows: return nil
         case .usersExecutions: return runsJobs || mayHarm ? nil : SkipReason.spendsExecutions
@@ -38,6 +42,7 @@ struct Permissions: Sendable {
         case .handler: return mayHarm ? nil : SkipReason.needsMayHarm("can crash a request handler")
         case .cluster where staysInAccount: return SkipReason.limitedToAccount
         case .cluster: return mayHarm ? nil : SkipReason.needsMayHarm("destructive")
+        case .unknown: return mayHarm && hasOwnAccount ? nil : SkipReason.unknownWrite
         case .node: return objection(to: .cluster) ?? (hasCleanedUp ? nil : SkipReason.endsNode)
         case .beyondRepair: return "could damage the server beyond repair: runs only against this mock"
         }

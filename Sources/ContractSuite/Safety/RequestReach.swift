@@ -5,8 +5,6 @@ import Synchronization
 import WireJSON
 
 /// Finds the ``Reach`` of a request, by what it would do if the server forgot one reason to reject it.
-///
-/// Requests are recognised by their paths, because the user's OpenAPI document may name its operations differently.
 struct RequestReach {
     private let request: TransportRequest
     private let recorder: Recorder
@@ -19,15 +17,16 @@ struct RequestReach {
         self.request = request
         self.recorder = recorder
         reader = RowReader(recorder: recorder, account: request.headers["X-Account-ID"], timeout: timeout)
-        path = RowID.segments(of: request).map { "/\($0)" }.joined()
+        path = recorder.target.apiPath(of: request.url) ?? ""
         do { body = try JSON.parse(request.body) } catch {
             body = try? JSON.parse(Array(request.body.prefix(max(error.offset - 1, 0))))
         }
     }
 
     func find() async -> Reach {
-        if query("limit")?.hasPrefix("-") == true { return .handler }
-        if request.isRead { return .ownRows }
+        if request.isRead { return query("limit")?.hasPrefix("-") == true ? .handler : .ownRows }
+        guard let operation = recorder.operations.operation(request.method, path) else { return ofUndocumentedWrite }
+        if operation.isCustom, !RowID.isUnderUnknownRow(path) { return .unknown }
         if path.hasPrefix("/cluster/") { return await ofClusterWrite() }
         if path.hasSuffix("/rotate-secret") { return .cluster }
         if await activatesFinishedJob() || body?.arrayValue?.contains(where: isFatalReport) == true {
@@ -36,6 +35,13 @@ struct RequestReach {
         if recorder.target.staysInAccount, leavesAccount { return .cluster }
         if !isInSuitesAccount, let reach = await inUsersAccount() { return reach }
         return body?.isNull == true ? .handler : .ownRows
+    }
+
+    /// A write that neither document has is a call of the mock's control API, or a wrong method that expects a 405.
+    private var ofUndocumentedWrite: Reach {
+        if path.isEmpty { return recorder.permissions.isMock ? .ownRows : .unknown }
+        let hasLogin = request.headers["X-API-Key"] != nil || request.headers["Authorization"] != nil
+        return request.body.isEmpty && (!hasLogin || isInSuitesAccount) ? .ownRows : .unknown
     }
 
     private var memory: RowGuard.Memory { recorder.state.withLock { $0.guarded } }
@@ -59,7 +65,7 @@ struct RequestReach {
         let rows = body?.arrayValue ?? []
         switch path {
         case "/executions/cleanup-old-logs":
-            return body == Operation.invalidCleanUp ? nil : .usersAccount
+            return body == SuiteOperation.invalidCleanUp ? nil : .usersAccount
         case "/ai/settings", "/account/ai-settings": return await changesAISettings() ? .usersAccount : nil
         case "/ai/prompt", "/prompt", "/ai/schedule": return body?["prompt"] != nil ? .usersCredit : nil
         case "/jobs": return rows.contains(where: runsSoon) ? .usersExecutions : nil
@@ -73,7 +79,7 @@ struct RequestReach {
     /// Every update clears the models and the region unless it repeats them. A lenient server may take a broken body
     /// for an empty update.
     private func changesAISettings() async -> Bool {
-        if body?["active_models"] == Operation.invalidModels { return false }
+        if body?["active_models"] == SuiteOperation.invalidModels { return false }
         if body?.objectValue != nil || body?.isNull == true { return true }
         guard let stored = await reader.get(path), [200, 404].contains(stored.status) else { return true }
         return stored.data["active_models"]?[0] != nil || stored.data["bedrock_region"]?.stringValue?.isEmpty == false
@@ -121,7 +127,6 @@ struct RequestReach {
 
     private func ofClusterWrite() async -> Reach {
         switch path.trimmingPrefix("/cluster/") {
-        case "list-nodes": return .ownRows
         case "reset-raft", "remove-self": return .node
         case "force-rebuild": return query("seedNodeId") == String(RowID.unknown) ? .cluster : .node
         case "restore":
@@ -145,5 +150,5 @@ struct RequestReach {
 }
 
 extension TransportRequest {
-    var isRead: Bool { ["GET", "HEAD", "OPTIONS"].contains(method) }
+    var isRead: Bool { SuiteOperation.readMethods.contains(method) }
 }

@@ -30,6 +30,8 @@ struct RowGuard {
         fileprivate var backups: [String] = []
         /// Whether a new row has stayed missing, after which the guard waits for no other.
         fileprivate var hasWaitedInVain = false
+        /// The IDs of the custom writes of which the guard has refused a request.
+        fileprivate(set) var withheldWrites: Set<String> = []
 
         func fields(of row: RowID) -> JSON? { own[row] }
 
@@ -56,6 +58,9 @@ struct RowGuard {
         if !request.isRead { try await requireOwnRows(in: request) }
         let reach = await RequestReach(request, recorder, timeout: timeout).find()
         if let reason = recorder.permissions.objection(to: reach) {
+            if reach == .unknown, let operation = recorder.operation(request.method, url: request.url) {
+                recorder.state.withLock { _ = $0.guarded.withheldWrites.insert(operation.id) }
+            }
             recorder.skipCheck(because: reason)
             throw .unreachable(reason)
         }

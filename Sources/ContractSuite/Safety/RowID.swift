@@ -20,6 +20,12 @@ struct RowID: Hashable, Sendable, CustomStringConvertible {
     ]
     static let references = [("projectId", "projects"), ("executorId", "executors"), ("jobId", "jobs")]
 
+    /// Whether a path is that of the row with exactly the ID ``unknown``, or is below it: `/jobs/999999999/run`.
+    static func isUnderUnknownRow(_ path: String) -> Bool {
+        let segments = path.prefix { $0 != "?" }.split(separator: "/")
+        return segments.count > 1 && collectionByPath[segments[0]] != nil && segments[1] == String(unknown)
+    }
+
     /// The rows that a request names in its path and its body.
     static func named(by request: TransportRequest) -> [RowID] {
         let segments = segments(of: request)

@@ -10,7 +10,7 @@ enum AccountHeaderScenario {
             return test.skip("the account header is needed", because: SkipReason.noLogin)
         }
         let headers = Authentication.operator(username: login.username, password: login.password).headers
-        for operation in test.document.operations where operation.needsAccount {
+        for operation in test.operations.documented where operation.needsAccount {
             for (name, value, word) in [
                 ("no account", nil, "x-account-id header is required"), ("account abc", "abc", "x-account-id"),
                 ("account 0", "0", "x-account-id"), ("an unknown account", "999999999", "x-account-id"),
@@ -27,10 +27,17 @@ enum AccountHeaderScenario {
                 }
             }
         }
-        for operation in test.document.operations where !operation.needsAccount && operation.method == "GET" {
-            guard !operation.hasIntegerID else { continue }
+        for operation in test.operations.documented where !operation.needsAccount && operation.method == "GET" {
+            guard !operation.hasPathParameter else { continue }
             try await test.check("\(operation.id) needs no account", operation.id) {
-                try test.expect(try await test.raw("GET", operation.path(), as: .headers(headers)), status: 200)
+                let response = try await test.raw("GET", operation.path(), as: .headers(headers))
+                if operation.accountRule == nil, response.status == 400 {
+                    let account = HeaderField("X-Account-ID", String(test.home.account))
+                    try test.expect(
+                        await test.raw("GET", operation.path(), as: .headers(headers + [account])), status: 200)
+                    throw test.skipped(because: "the operation needs an account, and has no x-account-header")
+                }
+                try test.expect(response, status: 200)
             }
         }
     }

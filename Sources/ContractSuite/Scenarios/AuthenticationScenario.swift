@@ -24,7 +24,7 @@ enum AuthenticationScenario {
         try await needCredentials(test.refusableOperations.filter(\.endsNode), test)
     }
 
-    private static func needCredentials(_ operations: [Operation], _ test: TestContext) async throws(Stop) {
+    private static func needCredentials(_ operations: [SuiteOperation], _ test: TestContext) async throws(Stop) {
         for operation in operations where operation.documents(401) {
             try await test.check("\(operation.id) needs a credential", operation.id) {
                 let response = try await test.raw(

@@ -6,11 +6,13 @@ import WireJSON
 
 /// Checks missing, malformed and wrongly typed request bodies. Read in source: server-behaviour 4 (general).
 enum BodyScenario {
-    static let scenario = Scenario("bodies", "missing, malformed and wrongly typed request bodies") {
+    static let scenario = Scenario(
+        "bodies", "missing, malformed and wrongly typed bodies, and the forms that clients send"
+    ) {
         test async throws(Stop) in
 
-        for operation in test.document.operations {
-            guard let body = operation.requestBody else { continue }
+        for operation in test.operations.documented {
+            guard let body = operation.contract.requestBody else { continue }
             guard operation.scope != .admin || test.callers.admin != nil else {
                 test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.noAdmin)
                 continue
@@ -25,18 +27,20 @@ enum BodyScenario {
             }
             let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
             // An account's ID must exist for the server to look at the body. Other paths get an unknown ID.
-            let id = operation.pathTemplate.hasPrefix("/accounts") ? "\(test.home.account)" : "999999999"
+            let id = operation.pathTemplate.hasPrefix("/accounts/{id}") ? "\(test.home.account)" : "999999999"
+            let isUnknown = operation.path(id: id).contains("/\(RowID.unknown)")
             if body.isRequired {
                 try await test.check("\(operation.id) needs a body", operation.id) {
                     let answer = try await test.raw(operation.method, operation.path(id: id), as: caller)
+                    // A custom operation may look for the row first.
+                    if operation.isCustom, isUnknown, answer.status == 404 { return }
                     try test.expect(answer, status: 400)
                 }
             }
             for text in ["{", "{\"a\":1}}", "nonsense", "\"text\"", "[1]"] {
                 try await test.check("\(operation.id) refuses the body \(text)", operation.id) {
                     let answer = try await test.raw(operation.method, operation.path(id: id), text: text, as: caller)
-                    let expected = [400, 404, 422].filter { operation.documents($0) }
-                    let isUnknown = operation.hasIntegerID && id == "999999999"
+                    let expected = [400, 404, 422].filter(operation.mayRefuse)
                     try test.expect(
                         expected.contains(answer.status) && (answer.status != 404 || isUnknown),
                         "status \(operation.documents(422) ? 422 : 400)", found: answer.status,
@@ -46,15 +50,16 @@ enum BodyScenario {
         }
         try await invalidFields(test)
         try await syntax(test)
+        try await ClientForms.check(test)
     }
 
     /// AI settings and the log have no ID, so the guard withholds the bodies above if they could clear the user's. These
     /// bodies have a second reason to be rejected.
     private static func invalidFields(_ test: TestContext) async throws(Stop) {
-        for operation in test.document.operations where operation.updatesAISettings || operation.cleansUpLog {
+        for operation in test.operations.documented where operation.updatesAISettings || operation.cleansUpLog {
             try await test.check("\(operation.id) refuses invalid fields", operation.id) {
-                let settings: JSON = ["active_models": Operation.invalidModels, "bedrock_region": 7]
-                let (body, status) = operation.cleansUpLog ? (Operation.invalidCleanUp, 400) : (settings, 422)
+                let settings: JSON = ["active_models": SuiteOperation.invalidModels, "bedrock_region": 7]
+                let (body, status) = operation.cleansUpLog ? (SuiteOperation.invalidCleanUp, 400) : (settings, 422)
                 try test.expect(try await test.raw(operation.method, operation.pathTemplate, body), status: status)
             }
         }
@@ -82,5 +87,12 @@ enum BodyScenario {
             try test.expect(answer.data["colour"] == nil, "no field the document does not know")
             try await test.client.deleteProject(id, deletedBy: "contract suite")
         }
+    }
+}
+
+extension SuiteOperation {
+    /// Whether either document has this refusal. If the user's lacks it, the validation reports that.
+    fileprivate func mayRefuse(with status: Int) -> Bool {
+        [contract, builtIn].contains { $0?.response(for: status).map { provocation(of: $0) == nil } == true }
     }
 }

@@ -7,7 +7,7 @@ import WireJSON
 
 /// An account in which nothing happens. Whatever it can read must stay the same while another account writes.
 struct Bystander: Sendable {
-    private typealias Read = (operation: Operation, path: String, data: JSON)
+    private typealias Read = (operation: SuiteOperation, path: String, data: JSON)
 
     private let caller: Caller
     private let test: TestContext
@@ -31,8 +31,8 @@ struct Bystander: Sendable {
     private func readAll() async -> [Read] {
         let reader = RowReader(recorder: test.recorder, account: String(caller.account), timeout: test.options.timeout)
         var reads: [Read] = []
-        for operation in test.document.operations where operation.method == "GET" && !operation.isDeprecated {
-            let isList = operation.needsAccount && !operation.pathTemplate.contains("{")
+        for operation in test.operations.documented where operation.method == "GET" && !operation.isDeprecated {
+            let isList = operation.needsAccount && !operation.hasPathParameter
             guard isList || operation.pathTemplate.hasPrefix("/accounts/{id}") else { continue }
             let path = operation.path(id: String(caller.account), around: now.rfc3339())
             if let response = await reader.get(path), response.status == 200 {

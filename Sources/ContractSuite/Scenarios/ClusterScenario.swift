@@ -17,10 +17,11 @@ enum ClusterScenario {
                     return nodes
                 })
         else { return }
-        for operation in test.document.operations where operation.pathTemplate.hasPrefix("/cluster/dump/") {
+        for operation in test.operations.documented where operation.pathTemplate.hasPrefix("/cluster/dump/") {
+            guard operation.method == "GET", !operation.hasPathParameter else { continue }
             try await test.check("\(operation.id) returns 200", operation.id) {
                 try test.expect(
-                    try await test.raw("GET", operation.pathTemplate, as: .client(admin)), status: 200)
+                    try await test.raw("GET", operation.path(), as: .client(admin)), status: 200)
             }
         }
         if let reason = test.permissions.objection(to: .cluster) {

@@ -38,7 +38,7 @@ enum ClusterStateScenario {
         }
         let peer = state.isPeer ? [HeaderField("X-Peer", "peer")] : []
         let caller = RawCaller.headers(RawCaller.client(admin).headers + peer)
-        for operation in test.document.operations where operation.isGiven(state.status) {
+        for operation in test.operations.documented where operation.isGiven(state.status) {
             // Reads still succeed while writes fail.
             if state.status == 500, operation.method == "GET" { continue }
             try await test.check("\(operation.id) answers \(state.status) when \(state.state)", operation.id) {
@@ -61,11 +61,9 @@ enum ClusterStateScenario {
     }
 }
 
-extension Operation {
+extension SuiteOperation {
     /// Whether the OpenAPI document says that the cluster's state causes `status` for this operation.
     fileprivate func isGiven(_ status: Int) -> Bool {
-        responses.contains {
-            $0.status == .exact(status) && $0.extensions["x-provoked-by"]?.stringValue == "cluster"
-        }
+        contract.responses.contains { $0.status == .exact(status) && provocation(of: $0) == "cluster" }
     }
 }

@@ -10,8 +10,8 @@ enum DeterminismScenario {
             try await test.check(
                 "a project and a local executor can be created", nil, { _ = try await JobFixture(test) }) != nil
         else { return }
-        for operation in test.document.operations {
-            guard operation.method == "GET", operation.scope == .read, !operation.pathTemplate.contains("{") else {
+        for operation in test.operations.documented {
+            guard operation.method == "GET", operation.scope == .read, !operation.hasPathParameter else {
                 continue
             }
             let comparison = Comparison(operation.path(), test)

@@ -28,6 +28,7 @@ enum FeatureScenario {
         }
         try await giveAndTake(id, admin, test)
         try await effects(id, admin, test, mayLag: executions?.mayLag(behind: [100_000]))
+        try await sparesOtherAccounts(id, admin, test)
     }
 
     private static func held(_ id: Int64, _ admin: Scheduler0) async throws -> [Int64] {
@@ -71,6 +72,32 @@ enum FeatureScenario {
                 }
             }
         }
+    }
+
+    /// Changes the features of one account while the home account holds feature 5.
+    private static func sparesOtherAccounts(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
+        let home = test.home.account
+        test.cleanup.add("feature 5 in account \(home)") {
+            if try await held(home, admin).contains(5) { try await admin.removeFeatureFromAccount(home, featureID: 5) }
+        }
+        func check(_ operationID: String, _ change: () async throws -> Void) async throws(Stop) {
+            try await test.check("\(operationID) leaves other accounts alone", operationID) {
+                let (before, after): ([Int64], [Int64])
+                do {
+                    _ = try await admin.removeAllFeaturesFromAccount(home)
+                    for account in [home, id] { _ = try await admin.addFeatureToAccount(account, featureID: 5) }
+                    before = try await held(home, admin)
+                    try await change()
+                    after = try await held(home, admin)
+                } catch { throw test.skippedForSetUp(error) }
+                try test.expect(
+                    after == before, "another account to keep its features", found: "\(after) instead of \(before)")
+            }
+        }
+        try await check("addFeatureToAccount") { _ = try await admin.addFeatureToAccount(id, featureID: 4) }
+        try await check("removeFeatureFromAccount") { try await admin.removeFeatureFromAccount(id, featureID: 5) }
+        try await check("addAllFeaturesToAccount") { _ = try await admin.addAllFeaturesToAccount(id) }
+        try await check("removeAllFeaturesFromAccount") { _ = try await admin.removeAllFeaturesFromAccount(id) }
     }
 
     private static func effects(_ id: Int64, _ admin: Scheduler0, _ test: TestContext, mayLag: Bool?) async throws(Stop)

@@ -6,7 +6,8 @@ import Scheduler0Client
 /// Checks unknown paths and unsupported methods. Documented: the OpenAPI document, Outside the operations.
 enum RoutingScenario {
     static let scenario = Scenario("routing", "unknown paths, wrong methods, HEAD") { test async throws(Stop) in
-        for path in ["/nosuchthing", "/projects/1/nosuchthing", "/jobs/"] {
+        for path in ["/nosuchthing", "/projects/1/nosuchthing", "/jobs/"]
+        where test.operations.operation("GET", path) == nil {
             try await test.check("\(path) is not found") {
                 let answer = try await test.raw("GET", path, isDocumented: false)
                 try test.expect(answer, status: 404, "404 page not found")
@@ -19,24 +20,28 @@ enum RoutingScenario {
         }
         for (path, method) in [
             ("/projects", "PATCH"), ("/jobs", "PUT"), ("/healthcheck", "POST"), ("/accounts", "GET"),
-        ] {
+        ] where test.operations.operation(method, path) == nil {
+            let operations = (test.operations.documented + test.operations.omitted).filter { $0.pathTemplate == path }
             try await test.check("\(method) \(path) is not allowed") {
-                let answer = try await test.raw(method, path, isDocumented: false)
+                // The server may have such a write after all, so it gets no login for the user's account.
+                let hasLogin = method == "GET" || test.callers.ownsHome
+                let answer = try await test.raw(method, path, as: hasLogin ? nil : .nobody, isDocumented: false)
+                if !hasLogin, answer.status == 401 { throw test.skipped(because: SkipReason.noOwnAccount) }
                 // Trying a documented method shows whether the route is missing, in which case the check is skipped.
                 // The request has no credentials, so it creates nothing.
-                if answer.status == 404, let documented = Self.methods(of: path, test.document).first {
-                    _ = try await test.raw(documented, path, as: .nobody)
+                if answer.status == 404, let documented = operations.first(where: { !$0.isCustom }) {
+                    _ = try await test.raw(documented.method, path, as: .nobody)
                 }
                 try test.expect(answer, status: 405)
                 let allowed = answer.header("Allow") ?? "no Allow header"
-                for documented in Self.methods(of: path, test.document) {
+                for documented in operations.filter({ !$0.isOmitted }).map(\.method) {
                     try test.expect(
                         allowed.contains(documented), "\(documented) in Allow", found: allowed, about: .value("Allow"))
                 }
             }
         }
-        for operation in test.document.operations where operation.method == "GET" && !operation.hasIntegerID {
-            guard operation.scope == .read, !operation.pathTemplate.contains("{") else { continue }
+        for operation in test.operations.documented where operation.method == "GET" && !operation.hasIntegerID {
+            guard operation.scope == .read, !operation.hasPathParameter else { continue }
             try await test.check("HEAD \(operation.pathTemplate) answers as GET, without body", operation.id) {
                 let get = try await test.raw("GET", operation.path())
                 let head = try await test.raw("HEAD", operation.path())
@@ -46,9 +51,5 @@ enum RoutingScenario {
                     head.header("Content-Type"), get.header("Content-Type"), "the content type of GET:")
             }
         }
-    }
-
-    private static func methods(of path: String, _ document: OpenAPIDocument) -> [String] {
-        document.operations.filter { $0.pathTemplate == path }.map(\.method)
     }
 }

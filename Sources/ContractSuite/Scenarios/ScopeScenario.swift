@@ -27,7 +27,7 @@ enum ScopeScenario {
     }
 
     /// Checks that a key with the operation's scope, or with `admin`, passes authorization.
-    private static func enough(_ scope: Scope, _ operation: Operation, _ test: TestContext) async throws(Stop) {
+    private static func enough(_ scope: Scope, _ operation: SuiteOperation, _ test: TestContext) async throws(Stop) {
         for right in Set([scope, .admin]).sorted(by: { $0.rawValue < $1.rawValue }) {
             guard !operation.isHarmful, !operation.takesBody || operation.hasIntegerID,
                 let party = test.callers.scoped[right]
@@ -42,7 +42,7 @@ enum ScopeScenario {
     }
 
     /// The real server rejects an admin key for any account but its own, so an unknown ID does not show that it works.
-    private static func ownAccount(_ operation: Operation, _ test: TestContext) async throws(Stop) {
+    private static func ownAccount(_ operation: SuiteOperation, _ test: TestContext) async throws(Stop) {
         let isHarmless = operation.method == "GET" || operation.takesBody && test.callers.ownsHome
         guard operation.pathTemplate.hasPrefix("/accounts/{id}"), isHarmless, let admin = test.callers.scoped[.admin]
         else { return }

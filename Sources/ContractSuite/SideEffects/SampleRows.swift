@@ -15,6 +15,9 @@ struct SampleRows: Sendable {
         var fields: JSONObject?
         /// Whether it is sent with `credential`, which may only read.
         var isOfReader = false
+        var contentType: String?
+        /// Writes the body's text in another way than the suite does.
+        var encode: (@Sendable (JSON) -> String)?
 
         init(_ operationID: String, _ method: String, _ path: String, _ fields: JSONObject? = nil) {
             (self.operationID, self.method, self.path, self.fields) = (operationID, method, path, fields)
@@ -63,6 +66,17 @@ struct SampleRows: Sendable {
             try test.expectEqual(jobs.count, 2, "jobs in the output:")
             (job, localJob) = (jobs[0], jobs[1])
         } catch { throw test.skippedForSetUp(error) }
+    }
+
+    /// A valid request of each write of these rows, in an order in which all succeed.
+    var validWrites: [Request] {
+        let worker: JSONObject = ["name": .string(test.unique()), "command": "true", "createdBy": .string(test.author)]
+        let others = [
+            Request("registerLocalExecutor", "POST", "/local-executors", worker), report(state: .scheduled), invocation,
+            archiving,
+        ]
+        return [project, executor, credential, job].map(creation) + deletable.map(update) + others
+            + deletable.map(deletion)
     }
 
     private func fields(of row: RowID) -> JSONObject {
@@ -119,7 +133,8 @@ struct SampleRows: Sendable {
         let body: JSON? = request.fields.map { isList ? [.object($0)] : .object($0) }
         let admin = request.path.hasPrefix("/accounts") ? test.callers.admin.map(RawCaller.client) : nil
         let response = try await test.raw(
-            request.method, request.path, body, as: request.isOfReader ? .client(reader) : admin)
+            request.method, request.path, body, text: body.flatMap { request.encode?($0) },
+            as: request.isOfReader ? .client(reader) : admin, contentType: request.contentType)
         test.recorder.ignoreReturnedRow()
         if let secret = response.data["plaintextSecret"]?.stringValue, response.status == 201 {
             test.recorder.keepSecret(secret, "the secret of a credential, shown again")

@@ -180,7 +180,8 @@ struct SideEffectScenario: Sendable {
 
     /// A baseline from before this scenario lists such a fault under the narrower check that found it then.
     private func isAcceptedElsewhere(_ title: String) -> Bool {
-        guard let baseline = test.options.baseline, !baseline.lists("\(test.scenario): \(title)") else { return false }
+        let names = [title, test.operations.names.applied(toTitle: title)].map { "\(test.scenario): \($0)" }
+        guard let baseline = test.options.baseline, !names.contains(where: baseline.lists) else { return false }
         var narrower = [
             "a refused createJobs": ["batches: as many jobs as before"],
             "a refused updateAISettings": ["ai-settings: the choice as it was"],

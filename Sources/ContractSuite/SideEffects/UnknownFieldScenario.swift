@@ -14,28 +14,17 @@ enum UnknownFieldScenario {
         guard let rows = try await test.check("a row of each kind can be created", nil, { try await SampleRows(test) })
         else { return }
         if let other = test.callers.other { try await checkAccountID(other.account, rows) }
-        for request in validWrites(rows) { try await check(request, rows) }
+        // The scenario `bodies` has the creation of a project.
+        for request in rows.validWrites where request.operationID != "createProject" { try await check(request, rows) }
         guard test.callers.ownsHome else {
             return test.skip("accounts and AI requests ignore an unknown field", because: SkipReason.noOwnAccount)
         }
         for request in writesOfAccount(test.home.account) { try await check(request, rows) }
         // A valid request would leave an account behind or reach a model.
-        for operation in test.document.operations where operation.method == "POST" && !operation.isDeprecated {
+        for operation in test.operations.documented where operation.method == "POST" && !operation.isDeprecated {
             guard operation.pathTemplate == "/accounts" || operation.pathTemplate.hasPrefix("/ai/") else { continue }
-            try await check(Request(operation.id, "POST", operation.pathTemplate, [:]), rows, isValid: false)
+            try await check(Request(operation.id, "POST", operation.path(), [:]), rows, isValid: false)
         }
-    }
-
-    /// The scenario `bodies` has the creation of a project.
-    private static func validWrites(_ rows: SampleRows) -> [Request] {
-        let author = JSON.string(rows.test.author)
-        let worker: JSONObject = ["name": .string(rows.test.unique()), "command": "true", "createdBy": author]
-        let others = [
-            Request("registerLocalExecutor", "POST", "/local-executors", worker), rows.report(state: .scheduled),
-            rows.invocation, rows.archiving,
-        ]
-        return [rows.executor, rows.credential, rows.job].map(rows.creation) + rows.deletable.map(rows.update) + others
-            + rows.deletable.map(rows.deletion)
     }
 
     private static func writesOfAccount(_ id: Int64) -> [Request] {

@@ -18,8 +18,8 @@ extension TestContext {
     /// What the requests that update and create the row at `path` say of a field.
     func requestSchemas(of field: String, at path: String) -> [SchemaOutline] {
         let collection = "/" + path.dropFirst().prefix { $0 != "/" }
-        return [document.operation("PUT", path), document.operation("POST", collection)].compactMap { operation in
-            guard let schema = operation?.requestBody?.content.first?.schema else { return nil }
+        return [operations.operation("PUT", path), operations.operation("POST", collection)].compactMap { operation in
+            guard let schema = operation?.contract.bodySchema else { return nil }
             let outline = SchemaOutline(schema)
             return (outline.element ?? outline).fields[field]
         }

@@ -29,14 +29,20 @@ struct UpdatedFields {
     /// The fields in which a server records any update.
     private static let traces = ["modifiedBy", "dateModified", "archivedBy", "date_modified", "date_created"]
 
+    /// A guess at one of these would name someone else's row, or delete this one. Observed: observed 11 (E1, E3).
+    private static let unguessable = ["id", "accountId", "account_id", "deletedBy"] + RowID.references.map(\.0)
+
     func check() async throws(Stop) {
-        guard let schema = test.document.operation(id: operationID)?.requestBody?.content.first?.schema else { return }
+        guard let operation = test.operations[operationID], let schema = operation.contract.bodySchema else { return }
+        let needsAuthor = [schema, operation.builtIn?.bodySchema].compactMap(\.self).contains {
+            SchemaOutline($0, depth: 2).fields["modifiedBy"] != nil
+        }
         let fields = SchemaOutline(schema, depth: 2).fields
         // AI settings take each field in camelCase too, which has a check of its own.
         let aliases = fields.keys.filter { $0.contains("_") }.map { $0.replacing("_", with: "") }
         for field in fields.filter({ !$0.value.isReadOnly }).keys.sorted() where !aliases.contains(field.lowercased()) {
             let result = try await test.check("\(operationID) stores \(field)", operationID) {
-                try await update(field, schema, needsAuthor: fields["modifiedBy"] != nil)
+                try await update(field, schema, needsAuthor: needsAuthor)
             }
             guard let (update, changed, source) = result else { continue }
             try await test.check("\(operationID) of \(field) keeps the other fields", operationID) {
@@ -95,6 +101,9 @@ struct UpdatedFields {
 
     /// Finds a value for a field that only the user's document has.
     private func guess(_ field: String, in body: JSONObject, _ schema: Schema, stored: JSON) throws -> Change {
+        // A field such as `isDefault` changes other rows too.
+        guard test.callers.ownsHome else { throw test.skipped(because: SkipReason.noOwnAccount) }
+        if Self.unguessable.contains(field) { throw noValue(for: field) }
         let values: [JSON] = ["changed", 2, 1, true, false, ["changed"]]
         let value = values.first {
             $0 != stored[field] && schema.isValid(.object(JSONObject(body.members + [(field, $0)])))

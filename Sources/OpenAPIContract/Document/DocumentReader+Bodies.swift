@@ -65,11 +65,13 @@ extension DocumentReader {
         let isJSON = content.map { MediaTypeName($0.key).isJSON } ?? false
         let contentSchema = isJSON ? content?.part["schema"] : nil
         let described = content == nil ? part["schema"] : contentSchema
+        let named = part.json["examples"]?.objectValue?.members.map { $0.value["value"] } ?? []
         return Parameter(
             name: name, location: location, isRequired: location == .path || flag(part, "required"), style: style,
             explodes: flag(part, "explode", standard: style == .form), isJSON: isJSON,
             allowsEmptyValue: flag(part, "allowEmptyValue"), isDeprecated: flag(part, "deprecated"),
-            schema: described.map(schema), extensions: part.extensions, pointer: part.display)
+            schema: described.map(schema), extensions: part.extensions, pointer: part.display,
+            examples: ([part.json["example"]] + named).compactMap(\.self))
     }
 
     func requestBody(_ part: DocumentPart) -> RequestBody? {

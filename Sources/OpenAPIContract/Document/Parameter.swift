@@ -42,4 +42,6 @@ public struct Parameter: Sendable {
     public let extensions: [String: JSON]
     /// The parameter's location in the document.
     public let pointer: String
+    /// The values of `example` and `examples`.
+    let examples: [JSON]
 }

@@ -61,6 +61,8 @@ struct SchemaDraft {
         switch keyword {
         case "readOnly": rules.isReadOnly = value == true
         case "writeOnly": rules.isWriteOnly = value == true
+        case "default", "example": rules.examples.append(value)
+        case "examples": rules.examples += value.arrayValue ?? []
         case "discriminator": rules.discriminator = discriminator(value)
         case "nullable" where compiler.dialect == .jsonSchema202012:
             finding(

@@ -54,6 +54,8 @@ struct SchemaRules: Sendable {
     var isReadOnly = false
     var isWriteOnly = false
     var discriminator: Discriminator?
+    /// The values of `default`, `example` and `examples`, which constrain nothing.
+    var examples: [JSON] = []
 
     /// The target of `$ref`, if the schema has no other validation keyword.
     fileprivate var onlyReference: Int? {

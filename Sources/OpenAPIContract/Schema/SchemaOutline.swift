@@ -53,7 +53,7 @@ package struct SchemaOutline: Sendable {
 
 extension Applicator {
     /// The schemas that may describe fields of the same value.
-    fileprivate var describingSchemas: [Int] {
+    var describingSchemas: [Int] {
         switch self {
         case .reference(let target): [target]
         case .dynamicReference(let initial, let others): [initial] + others.values

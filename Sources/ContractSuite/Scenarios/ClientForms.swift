@@ -1,0 +1,76 @@
+import ContractReport
+import Scheduler0Client
+import WireJSON
+
+/// Sends valid requests as everyday clients write them, which is not how the suite's own client does.
+///
+/// The real server stored dates with decimals (recording `zones-and-dates-1`), needed no `Content-Type` at all
+/// (`logins`), and reads bodies with Go's JSON decoder (server-behaviour 4).
+struct ClientForms {
+    private typealias Request = SampleRows.Request
+
+    private let rows: SampleRows
+
+    static func check(_ test: TestContext) async throws(Stop) {
+        guard let rows = try await test.check("a row of each kind can be created", nil, { try await SampleRows(test) })
+        else { return }
+        let forms = ClientForms(rows: rows)
+        try await forms.checkDates()
+        try await forms.checkEscapes()
+        try await forms.checkCharset()
+    }
+
+    /// JavaScript's `toISOString` and Python's `isoformat`.
+    private func checkDates() async throws(Stop) {
+        for (unit, ending) in [("milliseconds", ".123Z"), ("microseconds", ".123456+00:00")] {
+            for request in [rows.creation(like: rows.job), rows.update(of: rows.localJob)] {
+                for (field, time) in [("startDate", "2099-01-02T09:00:00"), ("endDate", "2099-06-01T09:00:00")] {
+                    try await expectAccepted(
+                        request.with([field: .string(time + ending)]), like: request.with([field: .string(time + "Z")]),
+                        "\(unit) in \(field)", value: "the date \(time + ending)")
+                }
+            }
+        }
+    }
+
+    /// Python escapes all but ASCII and adds spaces. Go escapes `<`, `>` and `&`, and ends with a line break.
+    private func checkEscapes() async throws(Stop) {
+        for (row, field) in [(rows.project, "description"), (rows.job, "data")] {
+            let usual = rows.creation(like: row).with([field: "<ü🙂"])
+            var request = usual
+            request.encode = {
+                $0.prettyPrinted().replacing("<", with: #"\u003c"#).replacing("ü🙂", with: #"\u00fc\ud83d\ude42"#) + "\n"
+            }
+            try await expectAccepted(request, like: usual, "escapes and white space", value: "any valid JSON")
+        }
+    }
+
+    /// This deletes the rows.
+    private func checkCharset() async throws(Stop) {
+        let type = "application/json; charset=utf-8"
+        for usual in rows.validWrites {
+            var request = usual
+            request.contentType = type
+            try await expectAccepted(request, like: usual, "a charset", value: "Content-Type: \(type)")
+        }
+    }
+
+    /// If the request is refused, its usual form shows whether the other form was the reason.
+    private func expectAccepted(_ request: Request, like usual: Request, _ form: String, value: String)
+        async throws(Stop)
+    {
+        let test = rows.test
+        try await test.check("\(request.operationID) accepts \(form)", request.operationID) {
+            // `send` throws if the request's task fails.
+            let status = try? await rows.send(request).status
+            if let status, status < 300 { return }
+            let source = test.recorder.last
+            do {
+                try test.expect(await rows.send(usual).status < 300, "a success")
+            } catch { throw test.skippedForSetUp(error) }
+            throw Mismatch(
+                expected: "\(value) to be accepted", found: status.map { "status \($0)" } ?? "a failed task",
+                source: source)
+        }
+    }
+}
