@@ -17,6 +17,8 @@ class Ending {
   endsWithTest = false;
   /** Whether we would hear of a failure after the world is closed, so that its report has to be kept. */
   isFollowed = false;
+  /** Whether the runner knows that the test has failed or was skipped, so that it need not have used its set-up. */
+  wasCutShort = () => false;
   #hasFinalVerdict = false;
   #world;
   #handlers;
@@ -103,6 +105,7 @@ class Ending {
     // The final verdict ends the world's variant, so a second one would warn that it never occurred.
     if (this.#hasFinalVerdict) continues = true;
     this.#hasFinalVerdict ||= !continues;
+    continues ||= this.wasCutShort();
     const facts = { outcome, continues, handlerErrors: this.#handlers.errors, clockAdvice: CLOCK_ADVICE };
     return this.#world.call("POST", "test/verdict", facts);
   }

@@ -41,6 +41,7 @@ function followRunner(ending, sweep, test) {
   if (!runner) return;
   ending.isFollowed = true;
   const earlier = runner.failures();
+  ending.wasCutShort = () => runner.failures().size > earlier.size || test?.pending === true;
   followed.set(ending, { test, failuresBefore: earlier.size });
   openWorlds.set(ending, sweep);
   sweep.watch(() => ({ error: [...runner.failures()].find(([failed]) => !earlier.has(failed))?.[1] }));

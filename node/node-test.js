@@ -47,6 +47,12 @@ function closeWithTest(t, ending) {
   ending.isFollowed = true;
   if (!t.after || isRoot(t)) return closeWithSuite(t, ending);
   ending.print = printerOf(t);
+  // A context does not show that its test was skipped.
+  const skip = t.skip;
+  t.skip = (...reason) => {
+    ending.wasCutShort = () => true;
+    return skip.apply(t, reason);
+  };
   afterTest(t, async (failed) => {
     ending.isFollowed = false;
     await ending.close(failed);

@@ -97,6 +97,7 @@ struct Firing<Source: JobSource> {
             .job: [try source.name(of: run.jobID)],
             .executor: source.plan(of: run.job).executorID.map { [.int($0)] } ?? [],
         ]
+        engine.note(.run, of: subject)
         run.fault = engine.triggerFault(RunFault.self, subject)
         switch run.fault?.effect {
         case .missed: try finish(run, nil)

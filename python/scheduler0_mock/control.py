@@ -22,11 +22,11 @@ def call(url: str, method: str, body: Any = None, token: Optional[str] = None, t
 
 def start(
     url: str, method: str, body: Any = None, token: Optional[str] = None, taken: "tuple[int, ...]" = (),
-    on_headers: Optional[Callable[["set[str]"], None]] = None,
+    on_headers: Optional[Callable[["set[str]"], None]] = None, more_headers: Optional[Mapping[str, str]] = None,
 ) -> Callable[[], Any]:
     """Sends a call. The returned function waits for its result, and gives `on_headers` the names of its headers."""
     address = urlsplit(url)
-    headers = {"Content-Type": "application/json"}
+    headers = {"Content-Type": "application/json", **(more_headers or {})}
     if token:
         headers["Authorization"] = f"Bearer {token}"
     if not isinstance(body, bytes):

@@ -417,9 +417,11 @@ class Sink:
 
 def start_call(
     world: World, method: str, path: str, body: Any = None, on_headers: Optional[Callable[["set[str]"], None]] = None,
+    headers: Optional[Mapping[str, str]] = None,
 ) -> Callable[[], Any]:
     """Sends a control call, and returns the function that waits for its result. It runs no handler of `deliver_to`."""
-    return control.start(f"{world.url}/__admin/{path}", method, body, world._token, on_headers=on_headers)
+    url = f"{world.url}/__admin/{path}"
+    return control.start(url, method, body, world._token, on_headers=on_headers, more_headers=headers)
 
 
 def note_set_up(world: World, login: Dict[str, Any]) -> None:

@@ -56,6 +56,12 @@ def test_every_way_to_fail_prints_the_report(project, runner):
     assert "still being handled" in output and "did not exit" not in output
 
 
+@pytest.mark.parametrize("runner", [JEST, MOCHA, ["node"]], ids=["jest", "mocha", "node"])
+def test_only_a_passing_test_is_told_of_unused_set_up(project, runner):
+    _, output = run(project, *runner, "unused.spec.js")
+    assert re.findall(r"unused: the fault (\w+)", output) == ["stall"], output
+
+
 @pytest.mark.parametrize("style", ["attached", "closed", "left open", "file"])
 def test_a_suites_world_has_its_options(project, node, style):
     command = [node, "--test", "--test-reporter=tap", "suites.js"]

@@ -52,6 +52,7 @@ extension Engine {
         faults.forgetTriggered()
         let operation = request.operation
         let subject = request.call.faultSubject(operation, isSpared: isSpared)
+        note(.request, "\(request.call.method) \(request.call.apiPath)", subject)
         if let triggered = triggerFault(ReplacedResponseFault.self, subject) {
             var response = triggered.effect.response(refuse, example)
             response.operation = operation

@@ -42,7 +42,10 @@ package enum FaultControl {
         let before = request.engine.faults
         let ended = before.active.filter { isRemoved($0) || $0.name == new?.name }
         for fault in before.active where isRemoved(fault) { request.engine.faults.switchOff(fault.name) }
-        if let new { request.engine.faults.switchOn(new) }
+        if let new {
+            request.engine.faults.switchOn(new)
+            expectEffect(of: new, in: request.engine)
+        }
         do {
             try request.transaction { db in
                 try Raft(engine: request.engine, db: db).keepElections(of: ended)
@@ -53,5 +56,17 @@ package enum FaultControl {
             throw error
         }
         if isUntouched { request.world.noteSeeded() }
+    }
+
+    private static func expectEffect(of fault: ActiveFault, in engine: Engine) {
+        let subject = UnusedSetUp.Subject.fault(fault.name)
+        // A fault with a chance need not apply in every test.
+        guard fault.setting["chance"] == .none,
+            let entry = fault.setting["fault"]?.stringValue.flatMap(FaultEntry.named)
+        else { return engine.setUps.replace(subject) }
+        engine.setUps.add(
+            UnusedSetUp(
+                subject, setting: .object(fault.setting), awaiting: entry.occasion, rule: fault.rule, since: fault.since
+            ))
     }
 }

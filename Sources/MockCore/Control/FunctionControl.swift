@@ -14,13 +14,17 @@ package enum FunctionControl {
     package static func setFunction(_ request: ControlRequest) throws -> HTTPResponse {
         let behaviour = FunctionBehaviour(request.body)
         return try request.access { db in
+            let isUndoing =
+                behaviour.json == FunctionBehaviour.usual.json && request.world.flask.behaviours[request.name] != nil
             try request.world.flask.setFunction(request.name, behaviour, db)
+            request.expectEffect(of: .function(request.name), at: .functionCall, isUndoing: isUndoing)
             return try overview(request, db)
         }
     }
 
     package static func forgetFunction(_ request: ControlRequest) throws -> HTTPResponse {
         try request.access { db in try request.world.flask.forgetFunction(request.name, db) }
+        request.engine.setUps.remove(.function(request.name))
         return ControlResponse.done
     }
 

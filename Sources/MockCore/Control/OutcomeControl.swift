@@ -10,12 +10,17 @@ package enum OutcomeControl {
         try scripted(request) { db in
             try OutcomeScript.store(request.body.json, executor: request.id, db)
             request.scheduler0.hasScripts = true
+            var rule = FaultRule()
+            rule.place[.executor] = .int(request.id)
+            let isUndoing = request.body.list("outcomes").isEmpty && request.body.text("then") == "live"
+            request.expectEffect(of: .outcomes(executor: request.id), at: .run, rule: rule, isUndoing: isUndoing)
         }
     }
 
     package static func forgetOutcomes(_ request: ControlRequest) throws -> HTTPResponse {
         _ = try scripted(request) { db in
             try OutcomeScript.remove(executor: request.id, db)
+            request.engine.setUps.remove(.outcomes(executor: request.id))
         }
         return ControlResponse.done
     }

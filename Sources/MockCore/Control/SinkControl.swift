@@ -9,9 +9,14 @@ package enum SinkControl {
 
     package static func setSinkAnswers(_ request: ControlRequest) throws -> HandlerResult {
         try request.access { db in
+            let answers = request.body.list("answers")
+            let isUsual = answers.allSatisfy { $0.number("status") ?? 200 == 200 && $0.span("delay") ?? .zero == .zero }
+            let hasScript = try db.count("SELECT COUNT(*) FROM sinks WHERE name = ?", [request.name]) > 0
             try db.run(
                 "INSERT OR REPLACE INTO sinks (name, answers, position) VALUES (?, ?, 0)",
                 [request.name, (request.body.json["answers"] ?? []).text])
+            request.expectEffect(
+                of: .sink(request.name), at: .sinkRequest, isUndoing: answers.isEmpty || isUsual && hasScript)
             return try overview(request, db)
         }
     }
@@ -21,6 +26,7 @@ package enum SinkControl {
             try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
             try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
         }
+        request.engine.setUps.remove(.sink(request.name))
         request.world.sinkUsage?.forget(request.name)
         return ControlResponse.done
     }

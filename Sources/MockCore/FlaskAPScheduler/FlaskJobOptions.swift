@@ -29,7 +29,10 @@ enum FlaskJobOptions {
         guard let reference = value.stringValue, !reference.utf8.contains(0) else { throw .functionType }
         guard let colon = reference.firstIndex(of: ":") else { throw .invalidReference }
         guard colon != reference.startIndex else { throw .emptyModuleName }
-        if api.behaviours[reference]?.result == .missing { throw .unknownFunction(reference) }
+        if api.behaviours[reference]?.result == .missing {
+            api.engine.setUps.use(.function(reference))
+            throw .unknownFunction(reference)
+        }
         return reference
     }
 

@@ -47,12 +47,22 @@ public struct FaultEntry: Sendable {
 
     var defaultEffect: any FaultEffect { effect(ControlValues(.object(parameters))) }
 
+    /// The kind of event at which the fault can apply. `task-unfinished` applies to the GET of a task.
+    var occasion: UnusedSetUp.Occasion {
+        switch kind {
+        case .answer, .wire, .cluster, .ai, .job: .request
+        case .task: defaultEffect is UnfinishedTaskFault ? .request : .task
+        case .run: .run
+        case .webhook: .webhook
+        }
+    }
+
     public static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
 
     /// The URL to which the fault `follower` redirects unless it is given a leader.
     package static let defaultLeader = "http://127.0.0.1:7080"
 
-    static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }
+    package static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }
 
     var json: JSON {
         [

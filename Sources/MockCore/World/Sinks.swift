@@ -77,6 +77,7 @@ struct Sinks {
         try world.engine.store.access { db in
             try db.transaction {
                 try keep(name, call, db)
+                world.engine.note(.sinkRequest, name)
                 let (status, delay) = try nextAnswer(name, db)
                 return SinkResponse(
                     response: ControlResponse.json(["received": true], status: Int(status)), delay: delay,
@@ -123,6 +124,7 @@ struct Sinks {
             let list = (try? JSON.parse(text))?.arrayValue, let last = list.last
         else { return (200, .zero) }
         try db.run("UPDATE sinks SET position = position + 1 WHERE name = ?", [name])
+        world.engine.setUps.use(.sink(name))
         let answer = ControlValues(position < list.count ? list[position] : last)
         return (answer.number("status") ?? 200, answer.span("delay") ?? .zero)
     }

@@ -16,6 +16,7 @@ extension Engine {
     package func withFaults(_ delivery: Delivery) -> Delivery {
         guard !faults.isEmpty else { return delivery }
         var delivery = delivery
+        note(.webhook, of: delivery.faultSubject)
         let applied = triggerFault(WebhookFault.self, delivery.faultSubject)
         if applied?.effect.end == nil {
             for change in faults.triggerAll(WebhookChange.self, at: clock.now, delivery.faultSubject) {

@@ -110,6 +110,8 @@ package struct Faults {
     package private(set) var hasNews = false
     /// The names of the faults that have applied since `forgetTriggered`.
     package private(set) var triggered: [String] = []
+    /// It is part of this value, so that code which takes back the counters of a request takes back its entries too.
+    var ledger = SetUpLedger()
     private let seed: UInt64
 
     package init(seed: UInt64) { self.seed = seed }
@@ -132,14 +134,19 @@ package struct Faults {
     package mutating func switchOff(_ name: String) {
         hasNews = hasNews || active.contains { $0.name == name }
         active.removeAll { $0.name == name }
+        ledger.remove(.fault(name))
     }
 
     /// Replaces the active faults with ones that are already stored.
-    package mutating func load(_ faults: [ActiveFault]) { (active, hasNews) = (faults, false) }
+    package mutating func load(_ faults: [ActiveFault]) {
+        (active, hasNews) = (faults, false)
+        ledger.noteReset(keeping: faults)
+    }
 
     /// Restarts each fault's duration at `now`, because the world's clock has been set to another date.
     package mutating func restart(at now: Instant) {
         for index in active.indices { active[index].since = now }
+        ledger.changeCurrent { $0.since = now }
         hasNews = !active.isEmpty
     }
 
@@ -181,12 +188,14 @@ package struct Faults {
         else { return nil }
         hasNews = true
         if fault.matched < Int64.max { active[index].matched += 1 }
+        ledger.noteMatch(of: fault.name)
         let place = active[index].matched - rule.after
         guard place > 0, place % rule.every == 0,
             SeededNumbers.chance(seed: seed, purpose: "fault|\(fault.name)", active[index].matched) < rule.chance
         else { return nil }
         if fault.applied < Int64.max { active[index].applied += 1 }
         triggered.append(fault.name)
+        ledger.noteApplication(of: fault.name)
         return AppliedFault(
             name: fault.name, effect: effect, number: active[index].applied,
             chance: SeededNumbers.chance(seed: seed, purpose: "extent|\(fault.name)", active[index].matched))

@@ -21,7 +21,7 @@ package final class LiveReport: Sendable {
     }
 
     /// The names that `--accept-difference`, and a test's option of that name, accept.
-    package static let acceptableNames = Difference.names + Hazard.allCases.map(\.rawValue)
+    package static let acceptableNames = Difference.names + Hazard.allCases.map(\.rawValue) + [UnusedNote.name]
     package static let hintAtAcceptableNames =
         "scheduler0-mock differences lists them; the hazards are "
         + Hazard.allCases.map(\.rawValue).joined(separator: ", ")

@@ -38,6 +38,8 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
     /// The rows of the delivery log that the sweep has caused. The test does not see them.
     var addedDeliveries: Set<Int64> { run.withLock { $0?.webhooks.hiddenRows ?? [] } }
 
+    var hasVariant: Bool { run.withLock { $0?.stage.variant != nil } }
+
     func beginRun(_ variant: Variant?, sessionIndex: Int? = nil, in turn: WorldTurn) {
         endRun(in: turn)
         setClock(for: variant, in: turn)

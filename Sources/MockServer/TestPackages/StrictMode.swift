@@ -9,16 +9,19 @@ struct StrictMode: Sendable {
         case strict
         case failOnIgnored = "fail-on-ignored"
         case failOnHazards = "fail-on-hazards"
+        case failOnUnused = "fail-on-unused"
 
         var kinds: [Finding.Kind] {
             switch self {
             case .strict: [.difference, .request, .response]
             case .failOnIgnored: [.ignored]
             case .failOnHazards: [.hazard, .route]
+            // Unused set-up is in no report.
+            case .failOnUnused: []
             }
         }
 
-        fileprivate var title: String { self == .strict ? "strict mode" : rawValue }
+        var heading: String { "the test passed, but \(self == .strict ? "strict mode" : rawValue) is on:" }
     }
 
     /// A finding that a rule forbids.
@@ -61,7 +64,7 @@ struct StrictMode: Sendable {
     static func lines(_ failures: [Failure]) -> [String] {
         Rule.allCases.flatMap { rule -> [String] in
             let lines = failures.filter { $0.rule == rule }.map(\.finding.line)
-            return lines.isEmpty ? [] : ["the test passed, but \(rule.title) is on:"] + lines
+            return lines.isEmpty ? [] : [rule.heading] + lines
         }
     }
 }
@@ -74,6 +77,7 @@ extension StrictMode {
         if options["strict"]?.boolValue ?? isStrictRun { rules.append(.strict) }
         if try environment.isOn(.failOnIgnored) { rules.append(.failOnIgnored) }
         if try environment.isOn(.failOnHazards) { rules.append(.failOnHazards) }
+        if try environment.isOn(.failOnUnused) { rules.append(.failOnUnused) }
         allowsInvalidRequests = options["strict"] == false
     }
 }

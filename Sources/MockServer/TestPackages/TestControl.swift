@@ -74,6 +74,7 @@ enum TestControl {
             let readLogin = try ControlDocument.builtIn.call("GET", "/login", validBody: nil)
             let response = await run(calls + [readLogin], in: world)
             guard response.status < 400, case .json(let login) = response.body else { return response }
+            if !setUp.optionalFaults.isEmpty { await world.withTurn { $0.world.excuse(faults: setUp.optionalFaults) } }
             // Nobody reads the log of a server that a package has started.
             let ofSeed: [String] = hasOwnSeed ? await world.withTurn { $0.world.seededJobWarnings } : []
             let warnings = TestSummary.printableList(setUp.warnings + ofSeed)
@@ -102,11 +103,15 @@ enum TestControl {
         let keepsWorld = context.call.parameters.flag("keep")
         guard keepsWorld || name != .default else { return AdminProblem.defaultWorld.response }
         guard let world = context.worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
-        let quotaNotice = await world.withTurn { $0.world.quotaNotice }
+        let hasPassed = context.headers["X-Mock-Outcome"] == "passed"
+        let (quotaNotice, unused) = await world.withTurn {
+            ($0.world.quotaNotice, UnusedNote.take(from: world, in: $0))
+        }
         world.sweep.noteEnd(hasFailed: context.call.parameters.json["failed"]?.boolValue)
         if !keepsWorld { await context.worlds.close(name) }
-        var response =
-            world.reports.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done
+        var body = world.reports.own.report.flatMap { JSONReport($0).partial.objectValue } ?? [:]
+        if hasPassed, !unused.isEmpty { body["unused"] = .array(unused.map(\.json)) }
+        var response = body.isEmpty ? ControlResponse.done : ControlResponse.json(.object(body))
         if let quotaNotice { response.headers.append(("X-Mock-Quota", quotaNotice)) }
         return response
     }

@@ -30,6 +30,7 @@ struct TestEnvironment: Sendable {
         case strict = "STRICT"
         case failOnIgnored = "FAIL_ON_IGNORED"
         case failOnHazards = "FAIL_ON_HAZARDS"
+        case failOnUnused = "FAIL_ON_UNUSED"
         case acceptDifference = "ACCEPT_DIFFERENCE"
 
         var name: String { MockVariables.prefix + rawValue }

@@ -27,6 +27,12 @@ struct TestSetUp: Sendable {
     /// The calls that switch the faults and the variant on. They come after the test's seed, which would undo them.
     private(set) var lastCalls: [ControlCall] = []
     private(set) var warnings: [String]
+    /// The faults among the options. Many tests may share them, so they need not take effect.
+    let optionalFaults: [String]
+    private let isCounted: Bool
+
+    /// Whether the test is told of set-up that never took effect.
+    var expectsEffects: Bool { isCounted && !strictMode.acceptedDifferences.contains(UnusedNote.name) }
 
     init(_ body: ControlValues) throws {
         let options = body.json["options"] ?? [:]
@@ -40,9 +46,11 @@ struct TestSetUp: Sendable {
         defaults = body.json["defaults"] ?? [:]
         clock = body.json["clock"]
         clockIsDefault = body.flag("clockIsDefault")
+        optionalFaults = options["faults"]?.objectValue?.keys ?? []
+        isCounted = body.flag("counted")
 
         strictMode.acceptedDifferences += body.json.strings("acceptDifferences")
-        if !body.flag("counted") { strictMode.rules = [] }
+        if !isCounted { strictMode.rules = [] }
         // A client that sends no `options` chooses its own defaults.
         guard body.has("options") else { return }
         let level = environment.exec?["apiLevel"]?.stringValue ?? "1.2"

@@ -30,22 +30,33 @@ enum TestVerdict {
             if trace?.isApplied != true { warnings.append("the variant \(variant.id) never occurred in this test") }
         }
 
+        // In a shared world, a later test may still use the set-up.
+        let isOver = !isUnfinished && !(hasPassed && body.flag("continues"))
+        let (now, missingPath, notes) = await world.withTurn { turn in
+            (
+                turn.now, isUnfinished ? nil : world.missingPath.takeWarning(in: turn.observed),
+                isOver ? UnusedNote.take(from: world, in: turn) : []
+            )
+        }
+        let unused = hasPassed && failure.isEmpty ? notes : []
+        let (forbidden, noted) = setUp.strictMode.rules.contains(.failOnUnused) ? (unused, []) : ([], unused)
+        if !forbidden.isEmpty { failure = [StrictMode.Rule.failOnUnused.heading] + forbidden.map(\.line) }
+        warnings += noted.map(\.line)
+
         let hasFailed = body.text("outcome") == "failed" || !failure.isEmpty
         var report: [String] = []
         if hasFailed || isUnfinished {
             report = await TestSummary.report(of: world, body, host: context.call.host)
             report += body.list("handlerErrors").flatMap(describe)
         }
-        let (now, missingPath) = await world.withTurn { turn in
-            (turn.now, isUnfinished ? nil : world.missingPath.takeWarning(in: turn.observed))
-        }
         return ControlResponse.json([
             "failed": .bool(hasFailed), "failure": .string(TestSummary.printable(failure)),
-            "findings": .array(findings.map(\.json)), "report": .string(TestSummary.printable(report)),
+            "findings": .array(findings.map(\.json) + forbidden.map(\.forbiddenFinding)),
+            "report": .string(TestSummary.printable(report)),
             "warnings": TestSummary.printableList(warnings), "notices": .array(notices.map(\.notice)),
             "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
-            "missingPath": .string(missingPath ?? ""),
+            "missingPath": .string(missingPath ?? ""), "unused": .array(noted.map(\.json)),
         ])
     }
 

@@ -37,8 +37,15 @@ struct FaultsOn: ParsableCommand {
         }
         if !filter.isEmpty { try Self.set("where", to: .object(filter), in: &body) }
         let client = try remote.connect()
+        let replaced = try client.faults().faults.first { $0.name == name && $0.timesLeft != 0 }
         let fault = try Remote.Fault(from: client.call("PUT", "faults/\(PercentEncoding.segment(name))", .object(body)))
         try client.print(fault.json, or: FaultsOff.lines(client.faults()))
+        if let replaced {
+            let entry = fault.json["fault"]?.stringValue ?? name
+            client.note(
+                "This has replaced '\(replaced.description)'. To have both, give one a name of its own: "
+                    + "'scheduler0-mock faults on NAME fault=\(entry) …'.")
+        }
         if let span = fault.duration.flatMap(Span.init(iso8601:)), try client.clock().isFrozen {
             let seconds = "\(span.milliseconds / 1000 + (span.milliseconds % 1000).signum())s"
             client.note(

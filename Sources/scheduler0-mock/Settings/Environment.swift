@@ -80,9 +80,9 @@ struct Environment: Sendable {
     /// - Parameter help: Returns the help texts, from which the names of all options are read.
     func check(against help: () -> [String]) throws(CommandFailure) {
         let names = variables.keys.filter { $0.hasPrefix(Self.prefix) && !isServiceLink($0) }.sorted()
-        if names.allSatisfy(Self.ofThePythonPackage.contains) { return }
+        if names.allSatisfy(Self.ofTestPackages.contains) { return }
         let flags = help().flatMap { $0.matches(of: /--([a-z][a-z0-9-]+)/).map { Self.variable(for: String($0.1)) } }
-        let known = Set(flags + Self.ofThePythonPackage)
+        let known = Set(flags + Self.ofTestPackages)
         for name in names where !known.contains(name) {
             let guess = Spelling.nearest(to: name, among: known).map { "; did you mean \($0)?" } ?? ""
             throw .cannotStart("unknown environment variable \(name)\(guess)")
@@ -91,7 +91,7 @@ struct Environment: Sendable {
 
     private func isServiceLink(_ name: String) -> Bool { MockVariables.isServiceLink(name, variables[name] ?? "") }
 
-    private static let ofThePythonPackage = ["BINARY", "STRICT", "SYNC_TIME", "TOKEN"].map { prefix + $0 }
+    private static let ofTestPackages = ["BINARY", "FAIL_ON_UNUSED", "STRICT", "SYNC_TIME", "TOKEN"].map { prefix + $0 }
 
     private static func choices<Value: ExpressibleByArgument>(of type: Value.Type) -> String {
         let values = type.allValueStrings

@@ -9,8 +9,8 @@ from .. import missing_path
 from ..errors import MockError
 from ..forwarding import close_receiver
 from ..server import Server, is_ours
-from ..world import World, start_call
-from . import run_report
+from ..world import World
+from . import markers, run_report
 from .late_markers import LateMarkers
 from .next_test import NextTest
 from .options import EXEC, fail, marked, with_source
@@ -53,6 +53,7 @@ class WorldsOfTest:
                 options["seed"] = self._markers.carried_state
             try:
                 own = OwnWorld(self._set_up.new_world(name), options)
+                own.expects_faults = not name and any("faults" in each.kwargs for each in markers.of_node(item))
                 self._begin(own)
             except (MockError, OSError, ValueError) as error:
                 fail(with_source(item.config, error))
@@ -117,7 +118,7 @@ class WorldsOfTest:
             self.next_test.prepare()
             for own in self._worlds.values():
                 with suppress(MockError):  # The deletion fails too, and the loss is noted then.
-                    self.verdict.judge(own)  # Fixtures make requests in their teardown too.
+                    self.verdict.judge(own, is_last=True)  # Fixtures make requests in their teardown too.
                 try:
                     self._delete(own, keep and own.is_in_reports)
                 except MockError:
@@ -128,8 +129,7 @@ class WorldsOfTest:
         """Deletes a world, or with `keep` only ends its test, and adds its report to the run's."""
         missing_path.end(own.world.url)
         close_receiver(own.world.url)
-        path = "test?keep=true" if keep else "test"
-        start = partial(start_call, own.world, "DELETE", path, on_headers=partial(self.verdict.note_quota, own))
+        start = partial(self.verdict.start_end, own, keep)
         is_strict = any(each.is_strict for each in [own, *self._worlds.values()])
         if self.next_test.overlap and not is_strict:
             self.next_test.overlap.delete(start)

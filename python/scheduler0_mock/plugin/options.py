@@ -10,6 +10,7 @@ from typing import Any, Dict, List, NoReturn, Optional, Tuple
 import pytest
 
 from ..printing import printable
+from .markers import nearest_first
 from .pytest_internals import ini_text
 
 #: The instant at which a test's world begins.
@@ -45,6 +46,7 @@ OPTIONS = {
     **_FLASK_OPTIONS,
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
     "fail_on_hazards": "fail a test for an old or unknown path, a lost write, a rejected job or a missing handler",
+    "fail_on_unused": "fail a test whose fault, scripted outcome or answer, or stub never took effect",
     "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
     "min_coverage": "fail the run if the tests saw a smaller percentage of the documented response statuses",
@@ -52,7 +54,7 @@ OPTIONS = {
     "skip_operation": "leave this operation out of that percentage; repeatable",
 }
 #: The options that let findings fail a test.
-GATES = ["strict", "fail_on_ignored", "fail_on_hazards"]
+GATES = ["strict", "fail_on_ignored", "fail_on_hazards", "fail_on_unused"]
 _SWITCHES = [*GATES, "sync_time", "tls"]
 _ON, _OFF = ["1", "true", "yes", "on"], ["0", "false", "no", "off"]
 _KINDS: Dict[str, Dict[str, Any]] = {
@@ -267,7 +269,7 @@ def is_switched_on(name: str, options: Dict[str, Any], config: pytest.Config) ->
 def marked(item: pytest.Item) -> Dict[str, Any]:
     """Merges the keywords of a test's markers. The closest marker wins, but accepted differences add up."""
     values: Dict[str, Any] = {}
-    for marker in item.iter_markers("scheduler0_mock"):
+    for marker in nearest_first(item):
         if marker.args:
             fail(f"the marker scheduler0_mock takes only keyword arguments, such as now={START!r}")
         for name, value in marker.kwargs.items():

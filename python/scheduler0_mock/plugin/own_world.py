@@ -14,6 +14,8 @@ class OwnWorld:
     options: dict[str, Any]
     #: Whether findings in this world fail the test. The server decides that at the set-up.
     is_strict: bool = False
+    #: Whether the faults in `options` are of the test's own marker, and have yet to be switched on.
+    expects_faults: bool = False
     #: The report that was saved before the test stopped the server.
     saved_report: Any = None
 

@@ -13,6 +13,7 @@ import pytest
 
 from ..files import real_files
 from ..printing import encodable, printable
+from . import unused
 from .options import EXEC, RUN_SETTINGS, accepted_differences, as_list, checked_api, has_gate, is_on, option
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
@@ -23,6 +24,7 @@ _STOPPED_KEY = "scheduler0_mock_stopped"
 #: The server's warnings about options and variables that have no effect.
 _WARNINGS = pytest.StashKey[set[str]]()
 _WARNINGS_KEY = "scheduler0_mock_warnings"
+_UNUSED_KEY = "scheduler0_mock_unused"
 _WORKER_KEY = "scheduler0_mock_reports"
 _LOSS = "a server or world ended before its findings were read, so requests are missing from this run's checks"
 _LOST_PART = {"kind": "tests", "findings": [], "notes": [_LOSS]}
@@ -164,6 +166,7 @@ def pytest_testnodedown(node: Any) -> None:
     for test in getattr(node, "workeroutput", {}).pop(_STOPPED_KEY, []):
         note_quota(node.config, test)
     note_warnings(node.config, getattr(node, "workeroutput", {}).pop(_WARNINGS_KEY, []))
+    unused.notes_of(node.config).extend(getattr(node, "workeroutput", {}).pop(_UNUSED_KEY, []))
 
 
 @pytest.hookimpl(trylast=True)
@@ -174,6 +177,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
         config.workeroutput[_WORKER_KEY] = json.dumps(parts)
         config.workeroutput[_WARNINGS_KEY] = list(config.stash.get(_WARNINGS, ()))
         config.workeroutput[_STOPPED_KEY] = config.stash.get(_STOPPED, [])
+        config.workeroutput[_UNUSED_KEY] = unused.notes_of(config)
         return
     arguments = _arguments(config)
     if _LOST_PART in parts and (has_gate(config) or _minimums(config)):
@@ -212,6 +216,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         lines.append(f"scheduler0-mock: the execution quota stopped jobs in {tests}")
         lines.append("  lift it with scheduler0_mock_execution_quota = unlimited, or execution_quota= in the marker")
     lines += [f"scheduler0-mock: warning: {each}" for each in sorted(config.stash.get(_WARNINGS, ()))]
+    lines += unused.summary(config)
     if summary or lines:
         terminalreporter.write_sep("=", "scheduler0-mock")
         terminalreporter.write_line(encodable("\n".join([*summary, *map(printable, lines)])))

@@ -68,7 +68,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if own and call.when == "setup" and report.passed:
         _after_set_up(item, own.end_set_up)
     if own and call.when == "call" and report.passed:
-        own.verdict.has_passed = True
+        own.verdict.has_passed = own.verdict.is_reported_as_passed = True
     if own and report.failed:
         own.verdict.has_failed = True
     # The sweep prints its own findings, not this report.

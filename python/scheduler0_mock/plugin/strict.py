@@ -17,8 +17,9 @@ def fail_on(findings: list[Any], explains: bool = False) -> None:
     lines = []
     for name in dict.fromkeys(each["rule"] for each in findings):
         of_rule = [each for each in findings if each["rule"] == name]
-        met = [each["name" if each["kind"] in ("difference", "hazard") else "sentence"] for each in of_rule]
+        met = [each["name"] or each["sentence"] for each in of_rule]
         lines.append(f"{', '.join(dict.fromkeys(met))}: the test passed, but --scheduler0-mock-{name} is on")
+    lines += [f"  {each['sentence']}" for each in findings if each["kind"] == "unused"]
     for each in [each for each in findings if explains or each["kind"] == "hazard"]:
         lines.append(f"  in {each.get('source') or 'the default world'}: {each['sentence']}")
         lines += [f"      {each['advice']}"] if each.get("advice") else []

@@ -1,13 +1,15 @@
 """Asks the server whether a test's worlds fail it, and passes their reports on to the run's."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 import pytest
 
 from ..errors import MockError
-from . import run_report
+from ..world import start_call
+from . import run_report, unused
 from .options import fail
 from .own_world import OwnWorld
 from .pytest_internals import expects_failure
@@ -18,6 +20,8 @@ class Verdict:
     def __init__(self, item: pytest.Item, collects_reports: bool) -> None:
         #: Whether the test's own code has passed. Only then can a finding fail the test.
         self.has_passed = False
+        #: Whether pytest agrees. A unittest case that has failed or was skipped raises nothing.
+        self.is_reported_as_passed = False
         #: Whether pytest has reported a failure in any phase of the test.
         self.has_failed = False
         self._item = item
@@ -37,11 +41,37 @@ class Verdict:
             fail(error)
         self.fail_on_new_findings()
 
-    def judge(self, own: OwnWorld) -> None:
-        """Fetches and keeps a strict world's forbidden findings."""
+    def judge(self, own: OwnWorld, is_last: bool = False) -> None:
+        """Fetches and keeps a strict world's forbidden findings.
+
+        Unused set-up is judged last, because a fixture's teardown may still use it.
+        """
         if own.is_strict and own.saved_report is None:
-            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item)}
-            self._forbidden += own.world.call("POST", "test/verdict", facts)["findings"]
+            continues = not (is_last and self._is_success)
+            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues}
+            verdict = own.world.call("POST", "test/verdict", facts)
+            self._forbidden += verdict["findings"]
+            unused.note(self._item, verdict.get("unused", []))
+
+    def start_end(self, own: OwnWorld, keep: bool) -> Callable[[], Any]:
+        """Sends the request that ends a world's test, and returns the function that waits for its report.
+
+        The response also has the unused set-up, so that a test which is not strict needs no request for a verdict.
+        """
+        wait = start_call(
+            own.world, "DELETE", "test?keep=true" if keep else "test", on_headers=partial(self._note_quota, own),
+            headers={"X-Mock-Outcome": "passed"} if self._is_success else None)
+
+        def report() -> Any:
+            response = wait() or {}
+            unused.note(self._item, response.pop("unused", []))
+            return response
+
+        return report
+
+    @property
+    def _is_success(self) -> bool:
+        return self.is_reported_as_passed and not self.has_failed
 
     def fail_on_new_findings(self) -> None:
         new = [finding for finding in self._forbidden if finding["cause"] not in self._reported]
@@ -65,7 +95,7 @@ class Verdict:
         if self._has_report(own):
             run_report.note_loss(self._item.config)
 
-    def note_quota(self, own: OwnWorld, headers: set[str]) -> None:
+    def _note_quota(self, own: OwnWorld, headers: set[str]) -> None:
         """Tells the run if the headers of a world's last response say that the execution quota stopped jobs."""
         if "x-mock-quota" in headers and own.is_in_reports:
             run_report.note_quota(self._item.config, self._item.nodeid)

@@ -3,6 +3,7 @@
 import os
 from collections.abc import Iterable
 from typing import Any
+from urllib.parse import quote
 
 import pytest
 
@@ -37,18 +38,23 @@ class WorldSetUp:
     def apply(self, own: OwnWorld) -> None:
         """Sets a world up, at its first use and after each reset."""
         config = self._item.config
-        request = {
+        request: dict[str, Any] = {
             **set_up_request(config, own.options),
             "name": self._item.nodeid,
             "report": own.is_in_reports and self._collects_reports,
             "defaults": {"apiLevel": default_api_level(self._server)},
         }
+        # The server expects no effect of a fault among the options, so the test's own get a call each.
+        own_faults = request["options"].pop("faults") if own.expects_faults else {}
+        own.expects_faults = False
         self._next_test.expect(request)
         overlap = self._next_test.overlap
         prepared = overlap.take(own.world, request) if overlap else None
         response = prepared or own.world.call("PUT", "test", request)
         if "seed" in own.options:
             response = self._load_seed(own)
+        for name, parameters in own_faults.items():
+            own.world.call("PUT", f"faults/{quote(name, safe='')}", parameters)
         note_set_up(own.world, response["login"])
         run_report.note_warnings(config, response["warnings"])
         if response["rules"]:

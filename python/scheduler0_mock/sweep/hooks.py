@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from ..plugin.markers import nearest_first
 from .options import RUN, SweepOptions
 from .run import VariantRun
 
@@ -20,7 +21,7 @@ def begin_variant(item: pytest.Item, variant: object) -> None:
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)
 def pytest_runtest_setup(item: pytest.Item) -> Iterator[None]:
-    markers = item.iter_markers("scheduler0_mock")
+    markers = nearest_first(item)
     begin_variant(item, next((each.kwargs["variant"] for each in markers if "variant" in each.kwargs), None))
     with item.stash[RUN].phase("setup") if RUN in item.stash else nullcontext():
         yield

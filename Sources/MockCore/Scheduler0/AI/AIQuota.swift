@@ -52,12 +52,13 @@ struct AIQuota {
             let call = HTTPRequest(method: "POST", path: Scheduler0.pathPrefix + path)
             return call.faultSubject(request.api.document.contract.operation(of: call))
         }
-        let isUsedUp = request.api.engine.faults.active.contains { fault in
+        let faults = request.api.engine.faults.active.filter { fault in
             (fault.effect as? AIFault)?.place == .quota && fault.isInEffect(at: request.now)
                 && subjects.contains(where: fault.rule.matches)
         }
+        for fault in faults { request.api.engine.setUps.use(.fault(fault.name)) }
         var reported = self
-        if isUsedUp { reported.used = max(used, limit) }
+        if !faults.isEmpty { reported.used = max(used, limit) }
         return reported
     }
 

@@ -30,6 +30,7 @@ enum Health {
         let api = request.api
         let index = JSON.string(String(try api.raftIndex(request.db)))
         let term = try request.raft.term()
+        request.raft.showTerm()
         // Only an elected leader writes an entry in the new term.
         let logTerm = JSON.string(String(request.raft.role == .candidate ? term - 1 : term))
         return [

@@ -20,19 +20,29 @@ struct Raft {
     let db: Database
 
     /// This node's role. It is the leader unless a fault in effect gives it another role, and the first such fault
-    /// wins.
+    /// wins. Showing the role counts as an effect of that fault.
     var role: Role {
         for fault in engine.faults.active where fault.isInEffect(at: engine.clock.now) {
             guard let role = (fault.effect as? AdmissionFault)?.role else { continue }
             // The fault `starting` also counts health checks, so the current check may be the last request that `after`
             // skips. The role therefore changes only once the fault has applied.
             if role == .shutdown, fault.rule.after > 0, fault.applied == 0 { continue }
+            engine.setUps.use(.fault(fault.name))
             return role
         }
         return .leader
     }
 
     // MARK: Elections
+
+    /// Notes that a client sees the term, which is an effect of every election, also of one that is over.
+    func showTerm() {
+        for entry in engine.setUps.unused where entry.skipped >= entry.rule?.after ?? 0 {
+            if ["no-leader", "leader-change"].contains(entry.setting["fault"]?.stringValue) {
+                engine.setUps.use(entry.subject)
+            }
+        }
+    }
 
     func term() throws -> Int64 { try Self.firstTerm + pastElections() + Self.elections(in: engine.faults.active) }
 

@@ -41,7 +41,7 @@ enum TestInvocation {
         _ executor: StoredExecutor, _ invocation: Invocation, _ request: Request
     ) throws -> any HandlerReturn {
         let api = request.api
-        let step = api.hasScripts ? try OutcomeScript.take(executor.id, request.db) : nil
+        let step = try OutcomeScript.take(executor.id, of: api, request.db)
         if case .outcome(let outcome, _)? = step {
             return invocation.response(succeeded: outcome == .success, started: request.now, finished: request.now)
         }

@@ -10,7 +10,7 @@ struct PromptScript {
 
     /// The script as it was set, such as `{"answers": [{"prompt": "Envía un informe*", "jobs": […]}]}`.
     let json: JSON
-    private let answers: [ControlValues]
+    let answers: [ControlValues]
 
     init(_ setting: ControlValues) {
         json = setting.json
@@ -24,8 +24,12 @@ struct PromptScript {
         }
     }
 
-    func outcome(_ prompt: String, timezone: String) -> PromptEngine.Outcome? {
-        guard let answer = answers.first(where: { Self.matches(prompt, $0.text("prompt") ?? "") }) else { return nil }
+    func answer(to prompt: String) -> ControlValues? { answers.first { Self.matches(prompt, $0.text("prompt") ?? "") } }
+
+    func outcome(_ prompt: String, timezone: String, in engine: Engine) -> PromptEngine.Outcome? {
+        engine.note(.prompt, "\"\(prompt)\"")
+        guard let answer = answer(to: prompt) else { return nil }
+        engine.setUps.use(.prompt(answer.text("prompt") ?? ""))
         if let decision = answer.text("decision") {
             let message = answer.text("message") ?? "scripted"
             return .refused(PromptEngine.Classified(text: prompt, decision: decision, reason: message))

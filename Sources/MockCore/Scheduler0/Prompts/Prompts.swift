@@ -24,8 +24,7 @@ enum Prompts {
             var response = HTTPResponse.success(
                 asList ? pipeline.list(jobs, body) : pipeline.object(jobs, classified, body))
             response.notes.riskyPrompt = pipeline.riskyPrompt(classified)
-            response.notes.isBeyondTheDocument =
-                request.api.prompts.outcome(body.prompt, timezone: body.timezone) != nil
+            response.notes.isBeyondTheDocument = request.api.prompts.answer(to: body.prompt) != nil
             return response
         }
     }
@@ -53,7 +52,7 @@ enum Prompts {
         try quota.check(request)
         if request.fault(.classifier) != nil { throw Problem.classifierDown }
         let classified =
-            switch request.api.prompts.outcome(prompt, timezone: "UTC") {
+            switch request.api.prompts.outcome(prompt, timezone: "UTC", in: request.api.engine) {
             case .jobs(_, let scripted), .refused(let scripted): scripted
             case nil: request.call.recordedPrompt?.classification(of: prompt) ?? PromptEngine.classified(prompt)
             }

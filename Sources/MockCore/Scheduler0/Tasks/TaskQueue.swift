@@ -60,7 +60,9 @@ struct TaskQueue {
 
     /// Does the task's work and ends it in success or failure, unless the fault `task-stuck` applies.
     func carryOut(_ task: StoredTask) throws {
-        let fault = api.engine.triggerFault(TaskFault.self, [.task: [.string(task.service)]])?.effect
+        let subject: FaultSubject = [.task: [.string(task.service)]]
+        api.engine.note(.task, task.service, subject)
+        let fault = api.engine.triggerFault(TaskFault.self, subject)?.effect
         var repeats = false
         switch fault {
         case .fails(let output?): return try end(task, .failed, output: output)

@@ -116,12 +116,7 @@ extension Remote {
         }
 
         /// The name and parameters of each fault that can still apply.
-        var descriptions: [String] {
-            faults.filter { $0.timesLeft != 0 }.map { fault in
-                let parameters = fault.parameters.filter { !$0.value.printable.isEmpty }
-                return fault.name + parameters.map { " \($0.key)=\($0.value.printable)" }.joined()
-            }
-        }
+        var descriptions: [String] { faults.filter { $0.timesLeft != 0 }.map(\.description) }
     }
 
     struct Fault: ResponseValue {
@@ -138,6 +133,10 @@ extension Remote {
             timesLeft = try field.optional("left")
             duration = try field.optional("for", as: JSON.self)?.stringValue
             parameters = try field.object().members.filter { !Self.bookkeeping.contains($0.key) }
+        }
+
+        var description: String {
+            name + parameters.filter { !$0.value.printable.isEmpty }.map { " \($0.key)=\($0.value.printable)" }.joined()
         }
 
         private static let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]

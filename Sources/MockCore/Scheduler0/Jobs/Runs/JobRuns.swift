@@ -205,7 +205,7 @@ final class JobRuns: JobSource {
             return fail(run, because: "executor \(executor) was deleted")
         }
         if type == .local { return try attempt(run, onLocalExecutor: executor) }
-        if api.hasScripts, case .outcome(let outcome, let delay)? = try OutcomeScript.take(executor, db) {
+        if case .outcome(let outcome, let delay)? = try OutcomeScript.take(executor, of: api, db) {
             if outcome == .failure { return fail(run, because: "it is scripted to fail", after: delay) }
             return .ends(outcome, after: delay)
         }

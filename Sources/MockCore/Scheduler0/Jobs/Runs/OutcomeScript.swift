@@ -44,8 +44,9 @@ enum OutcomeScript {
     }
 
     /// Consumes and returns the next step of the executor's script, or returns nil if the executor has no script.
-    static func take(_ executor: Int64, _ db: Database) throws -> Step? {
-        guard let (json, position) = try find(executor: executor, db) else { return nil }
+    static func take(_ executor: Int64, of api: Scheduler0, _ db: Database) throws -> Step? {
+        guard api.hasScripts, let (json, position) = try find(executor: executor, db) else { return nil }
+        api.engine.setUps.use(.outcomes(executor: executor))
         let script = ControlValues(json)
         var count: Int64 = 0
         for entry in script.list("outcomes") {

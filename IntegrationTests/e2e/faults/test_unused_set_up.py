@@ -1,0 +1,151 @@
+"""The verdict names what a passing test has set up in vain, and why."""
+
+import contextlib
+import http.client
+
+import pytest
+from support.login import LOGIN
+from support.raw_world import JOB, RawWorld
+
+from scheduler0_mock import Server
+
+pytestmark = pytest.mark.any_pytest
+
+
+def api(method, path, body=None, responds=True):
+    def send(world):
+        client, count = RawWorld(world.url, 123), len(world.requests())
+        client.headers = LOGIN
+        response = client.send(method, path if path.startswith("/") else f"/api/v1/{path}", body)
+        world.requests(at_least=count + 1, within=60)
+        with contextlib.suppress(ConnectionError, http.client.HTTPException):
+            return response()[1] if responds else None
+
+    return send
+
+
+def control(method, path, **body):
+    return lambda world: world.call(method, path, body or None)
+
+
+def fault(name, **parameters):
+    return control("PUT", f"faults/{name}", **parameters)
+
+
+def sink(name, status):
+    return control("PUT", f"sinks/{name}", answers=[{"status": status}])
+
+
+def stubs(*prompts):
+    return control("PUT", "prompts", answers=[{"prompt": each, "decision": "reject"} for each in prompts])
+
+
+def verdict(world, outcome="passed", **facts):
+    return world.call("POST", "test/verdict", {"outcome": outcome, **facts})
+
+
+def notes(world, *steps):
+    for step in steps:
+        step(world)
+    return [each["text"] for each in verdict(world)["unused"]]
+
+
+CREATE = api("POST", "jobs", [{**JOB, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}])
+LIST, HEALTH = api("GET", "jobs"), api("GET", "healthcheck")
+HOUR, DAY = control("POST", "clock/advance", by="PT1H"), control("POST", "clock/advance", by="PT24H")
+END, RESET = control("DELETE", "faults"), control("POST", "reset")
+OUTCOMES = control("PUT", "executors/456/outcomes", outcomes=[{"result": "failure"}])
+ASK = api("POST", "ai/prompt", {"prompt": "Remind me every day at 9am"})
+FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "trigger": "cron", "hour": 8})
+
+
+@pytest.mark.parametrize("steps, reason", [
+    ([fault("status", where={"method": "PUT", "path": "/jobs/{id}"}), CREATE],
+     "no request matched after it was set up; the requests were POST /jobs"),
+    ([CREATE, fault("task-fails")], "no task followed"),
+    ([CREATE, fault("webhook-twice"), HOUR],
+     "no webhook was sent after it was set up; the clock went from 2026-01-01T00:00:00Z to 2026-01-01T01:00:00Z, "
+     "and the next run is due at 2026-01-01T09:00:00Z"),
+    ([CREATE, OUTCOMES, fault("webhook-twice"), DAY], "executor 456 has scripted outcomes"),
+    ([CREATE, fault("missed-run", where={"job": 2}), DAY], "the runs were of job 1 of executor 456"),
+    ([fault("status", status=500, times=1), fault("status", times=1), LIST],
+     '(status=500, times=1) never took effect: a later call replaced it; to keep both, give the second a name'),
+    ([fault("status", times=1), fault("status", times=1), LIST], "a later call replaced it"),
+    ([fault("status", after=1), LIST], "only 1 match"),
+    ([fault("leader-change"), HOUR, CREATE], "its duration had ended before POST /jobs"),
+    ([fault("no-leader"), LIST], "it did not apply to GET /jobs"),
+    ([fault("status"), fault("gateway-page"), LIST], "while the fault status applied"),
+    ([fault("status"), END, LIST], "before it was ended"),
+    ([fault("status"), RESET, LIST], "before the world was reset"),
+    ([OUTCOMES, DAY], "executor 456 never took effect: no job ran"),
+    ([sink("quikstart", 500), CREATE, DAY],
+     "it received nothing after it was set up; the sinks that did are quickstart"),
+    ([sink("quickstart", 500), sink("quickstart", 200), CREATE, DAY], "list them in one call"),
+    ([stubs("Remind us*", "Remind me*"), ASK], 'the prompts were "Remind me every day at 9am"'),
+    ([control("PUT", "functions/app:tee", result="raises"), FLASK_JOB, DAY], "the calls were of app:tea"),
+    ([stubs("Send with password=hunter2hunter2")], "password=***"),
+])
+def test_the_note_gives_the_reason(scheduler0_mock, steps, reason):
+    (note,) = notes(scheduler0_mock, *steps)
+    assert reason in note
+
+
+@pytest.mark.parametrize("steps", [
+    [fault("status", times=3), LIST, END],
+    [fault("status"), LIST, RESET],
+    [fault("status"), fault("status"), LIST],
+    [fault("status", chance=0.01)],
+    [fault("status"), control("PUT", "clock", mode="frozen", now="2027-01-01T00:00:00Z"), LIST],
+    [fault("status"), control("PUT", "snapshots/a"), END, control("POST", "snapshots/a/restore"), LIST],
+    [control("PUT", "state", extends="quickstart", faults=[{"name": "status"}])],
+    [control("PUT", "test", options={"faults": {"status": {}}})],
+    [control("PUT", "test", options={"acceptDifferences": ["unused"]}), fault("status")],
+    [control("PUT", "sweep", variant="webhook-twice"), fault("status")],
+    [fault("follower"), HEALTH],
+    [fault("leader-change"), END, HEALTH],
+    [fault("ai-quota-used"), api("GET", "accounts/123/ai/usage")],
+    [OUTCOMES, api("POST", "executors/456/test-invoke", {})],
+    [control("PUT", "executors/456/outcomes", outcomes=[], then="failure"), CREATE, DAY],
+    [sink("quickstart", 500), CREATE, DAY, sink("quickstart", 200)],
+    [stubs("Remind me*"), ASK, stubs("Remind me*")],
+    [control("PUT", "functions/app:tea", result="missing"), FLASK_JOB,
+     control("PUT", "functions/app:tea", result="success")],
+    [fault("status"), lambda world: verdict(world, "failed", continues=True)],
+    [fault("status"), lambda world: verdict(world, "skipped")],
+])
+def test_there_is_no_needless_note(scheduler0_mock, steps):
+    assert notes(scheduler0_mock, *steps) == []
+
+
+def test_a_shared_world_is_judged_at_its_end(scheduler0_mock):
+    scheduler0_mock.fault("status")
+    assert verdict(scheduler0_mock, continues=True)["warnings"] == []
+    assert len(verdict(scheduler0_mock)["warnings"]) == 1
+
+
+def catalogue():
+    with Server() as server:
+        return server.world().call("GET", "faults/catalog")["faults"]
+
+
+@pytest.mark.parametrize("entry", catalogue(), ids=lambda entry: entry["name"])
+def test_every_fault_gets_a_note_unless_it_has_applied(scheduler0_mock, entry):
+    world, name = scheduler0_mock, entry["name"]
+    switch_on = fault(name, **{key: "PT0.001S" for key in entry["parameters"] if key == "delay"}, times=1)
+    (note,) = notes(world, switch_on, control("POST", "clock/advance", by="PT1S"))
+    assert note.startswith(f"the fault {name} (")
+    switch_on(world)
+    jobs = [{**JOB, "spec": "", "startDate": f"2026-01-01T{time}Z"} for time in ("00:00:05", "23:45:00")]
+    created = api("POST", "jobs", jobs, responds=name != "stall")(world)
+    task = created["data"] if isinstance(created, dict) and created["success"] else "none"
+    update = api("PUT", "jobs/1", {"modifiedBy": "me"})
+    assert notes(world, api("GET", f"async-tasks/{task}"), update, LIST, ASK, DAY, HOUR) == []
+    assert world.faults()[0].applied == 1
+
+
+def test_faults_on_says_what_it_has_replaced(scheduler0_mock, cli):
+    url = scheduler0_mock.url
+    first, second = (cli("faults", "on", "status", f"status={each}", "--url", url) for each in (500, 503))
+    assert "replaced" not in first.stdout + first.stderr
+    assert "replaced 'status status=500'" in second.stdout + second.stderr
+    assert len(notes(scheduler0_mock)) == 2

@@ -1,0 +1,24 @@
+import CivilTime
+import WireJSON
+
+extension World {
+    /// Returns what control calls have set up since the last call, and what has never taken effect.
+    package func takeUnusedSetUps() -> [UnusedSetUp] { engine.setUps.take() }
+
+    /// Says that these faults need not take effect.
+    package func excuse(faults names: [String]) { for name in names { engine.setUps.use(.fault(name)) } }
+}
+
+extension ControlRequest {
+    /// Notes that this call has set up a script or a stub.
+    ///
+    /// - Parameter isUndoing: Whether it only brings the usual behaviour back, which need not take effect.
+    func expectEffect(
+        of subject: UnusedSetUp.Subject, at occasion: UnusedSetUp.Occasion, rule: FaultRule? = nil,
+        isUndoing: Bool = false
+    ) {
+        if isUndoing { return engine.setUps.replace(subject) }
+        engine.setUps.add(
+            UnusedSetUp(subject, setting: body.json, awaiting: occasion, rule: rule, since: engine.clock.latest))
+    }
+}

@@ -1,0 +1,82 @@
+import CivilTime
+import WireJSON
+
+/// Keeps each set-up until it takes effect, for the verdict of a test. It is not stored, and outlasts a reset.
+package struct SetUpLedger: Sendable {
+    package private(set) var unused: [UnusedSetUp] = []
+
+    /// A world that belongs to no test is never asked for its entries.
+    private static let limit = 100
+
+    package mutating func add(_ new: UnusedSetUp) {
+        // Repeating a set-up loses nothing, unless each was meant to apply a number of times.
+        unused.removeAll {
+            $0.subject == new.subject && $0.end == nil && $0.setting == new.setting && $0.rule?.times == nil
+        }
+        replace(new.subject)
+        if unused.count < Self.limit { unused.append(new) }
+    }
+
+    /// Notes that the subject has been set up again.
+    package mutating func replace(_ subject: UnusedSetUp.Subject) {
+        for index in unused.indices where unused[index].subject == subject {
+            unused[index].end = unused[index].end ?? .replaced
+            unused[index].isSuperseded = true
+        }
+    }
+
+    package mutating func remove(_ subject: UnusedSetUp.Subject) {
+        changeCurrent { if $0.subject == subject { $0.end = .removed } }
+    }
+
+    package mutating func use(_ subject: UnusedSetUp.Subject) {
+        unused.removeAll { $0.subject == subject && !$0.isSuperseded }
+    }
+
+    package mutating func take() -> [UnusedSetUp] { exchange(&unused, with: []) }
+
+    mutating func noteMatch(of fault: String) {
+        changeCurrent { if $0.subject == .fault(fault) { $0.skipped += 1 } }
+    }
+
+    mutating func noteApplication(of fault: String) {
+        use(.fault(fault))
+        changeCurrent { if !$0.fitting.texts.isEmpty { $0.rivals.add(fault) } }
+    }
+
+    /// Notes that the world's state has been replaced, and now has these faults.
+    mutating func noteReset(keeping faults: [ActiveFault]) {
+        changeCurrent { entry in if !faults.contains(where: { .fault($0.name) == entry.subject }) { entry.end = .reset }
+        }
+        // A snapshot can bring any earlier set-up back.
+        for index in unused.indices { unused[index].isSuperseded = false }
+    }
+
+    mutating func changeCurrent(_ change: (inout UnusedSetUp) -> Void) {
+        for index in unused.indices where unused[index].end == nil { change(&unused[index]) }
+    }
+}
+
+extension Engine {
+    package var setUps: SetUpLedger {
+        get { faults.ledger }
+        set { faults.ledger = newValue }
+    }
+
+    /// Shows an event to the set-ups that wait for its kind. `text` is evaluated only if there is one.
+    package func note(
+        _ occasion: UnusedSetUp.Occasion, _ text: @autoclosure () -> String, _ properties: FaultSubject = [:]
+    ) {
+        guard setUps.unused.contains(where: { $0.occasion == occasion && $0.end == nil }) else { return }
+        let (text, now) = (text(), clock.now)
+        faults.ledger.changeCurrent { if $0.occasion == occasion { $0.see(text, properties, at: now) } }
+    }
+
+    /// Shows a run or a webhook, as in `job 7 of executor 456`.
+    func note(_ occasion: UnusedSetUp.Occasion, of properties: FaultSubject) {
+        func name(_ condition: FaultCondition) -> String? {
+            properties[condition]?.first.map { "\(condition.rawValue) \($0.stringValue ?? $0.text)" }
+        }
+        note(occasion, [.job, .executor].compactMap(name).joined(separator: " of "), properties)
+    }
+}

@@ -1,0 +1,131 @@
+import CivilTime
+import ContractReport
+import MockCore
+import WireJSON
+
+/// Says what a test has set up in vain, and why. It states only what the world has recorded.
+struct UnusedNote: Sendable {
+    /// The name by which a test accepts these notes.
+    static let name = "unused"
+
+    /// The same for all tests that have made the same mistake.
+    let cause: String
+    let sentence: String
+
+    var line: String { "\(Self.name): \(sentence)" }
+    var json: JSON { ["cause": .string(cause), "text": .string(TestSummary.printable([sentence]))] }
+
+    /// The note as one of a verdict's `findings`.
+    var forbiddenFinding: JSON {
+        [
+            "rule": .string(StrictMode.Rule.failOnUnused.rawValue), "name": .string(Self.name),
+            "kind": .string(Self.name),
+            "cause": .string(cause), "sentence": .string(TestSummary.printable([sentence])), "advice": "", "source": "",
+        ]
+    }
+
+    /// Returns the notes that the world's test gets if it has passed, and forgets its set-up.
+    static func take(from world: ServedWorld, in turn: WorldTurn) -> [UnusedNote] {
+        let unused = turn.world.takeUnusedSetUps()
+        guard !unused.isEmpty, let setUp = try? world.test.setUp(), setUp.expectsEffects else { return [] }
+        // A sweep's variant can keep a test from reaching its own edge case.
+        if world.sweep.hasVariant { return [] }
+        var seen: Set<String> = []
+        return unused.map { UnusedNote($0, in: turn) }.filter { seen.insert($0.cause).inserted }
+    }
+
+    private init(_ unused: UnusedSetUp, in turn: WorldTurn) {
+        let (kind, reason) = unused.reason(in: turn)
+        cause = "\(unused.title): \(kind)"
+        sentence = "\(unused.title) never took effect: \(reason)"
+    }
+}
+
+extension UnusedSetUp {
+    /// `the fault status (status=503, times=1)`
+    fileprivate var title: String {
+        switch subject {
+        case .fault(let name):
+            // A body or an output can be long, and can hold a secret.
+            let fields = (setting.objectValue ?? [:]).filter {
+                !["body", "output"].contains($0.key) && $0.value != .string(name)
+            }
+            let parameters = fields.map { "\($0.key)=\(Self.quoted($0.value.plainText))" }.joined(separator: ", ")
+            return "the fault \(name)" + (fields.isEmpty ? "" : " (\(parameters))")
+        case .outcomes(let executor): return "the scripted outcomes of executor \(executor)"
+        case .sink(let name): return "the scripted answers of the sink \(name)"
+        case .prompt(let pattern): return "the stub of the prompt \"\(Self.quoted(pattern))\""
+        case .function(let name): return "the stub of the function \(Self.quoted(name))"
+        }
+    }
+
+    fileprivate func reason(in turn: WorldTurn) -> (kind: String, text: String) {
+        if skipped > 0 {
+            let matches = PlainText.count(Int(skipped), "match", "matches")
+            return ("skipped", "it had only \(matches)\(period), too few for its after or every")
+        }
+        if !fitting.texts.isEmpty { return ("unsuitable", whyUnsuitable) }
+        if !late.texts.isEmpty { return ("late", "its duration had ended before \(Self.list(late))") }
+        if end == .replaced, others.texts.isEmpty {
+            return ("replaced", "a later call replaced it; \(remedyForReplacement)")
+        }
+        let (none, unmatched, instead) = phrases
+        let facts = others.texts.isEmpty ? [none + period] : [unmatched + period, "\(instead) \(Self.list(others))"]
+        return ("no occasion", (facts + (end == nil ? factsAboutJobs(in: turn) : [])).joined(separator: "; "))
+    }
+
+    private var period: String {
+        switch end {
+        case nil: " after it was set up"
+        case .replaced: " before a later call replaced it"
+        case .removed: " before it was ended"
+        case .reset: " before the world was reset, loaded or restored"
+        }
+    }
+
+    private var phrases: (none: String, unmatched: String, instead: String) {
+        switch occasion {
+        case .request: ("no request was sent", "no request matched", "the requests were")
+        case .task: ("no task followed", "no task matched", "the tasks were")
+        case .run: ("no job ran", "no run matched", "the runs were of")
+        case .webhook: ("no webhook was sent", "no webhook matched", "the webhooks were for")
+        case .sinkRequest: ("no sink received anything", "it received nothing", "the sinks that did are")
+        case .prompt: ("no prompt was answered", "it was the first match of no prompt", "the prompts were")
+        case .functionCall: ("no function was called", "it was not called", "the calls were of")
+        }
+    }
+
+    private var whyUnsuitable: String {
+        let start = "it did not apply to \(Self.list(fitting))"
+        guard case .fault = subject else { return start }
+        let others = rivals.texts.isEmpty ? "" : ", while the fault \(Self.list(rivals)) applied"
+        return "\(start)\(others). Its effect: \(FaultEntry.named(setting.plainText("fault"))?.sees ?? "")"
+    }
+
+    private var remedyForReplacement: String {
+        switch subject {
+        case .fault:
+            "to keep both, give the second a name of your own and the parameter fault=\(setting["fault"]?.text ?? "")"
+        case .outcomes, .sink, .prompt: "to keep both, list them in one call"
+        case .function: "let the job run between the two"
+        }
+    }
+
+    /// What explains that no job has led to an occasion.
+    private func factsAboutJobs(in turn: WorldTurn) -> [String] {
+        guard others.texts.isEmpty, [.run, .webhook, .sinkRequest, .functionCall].contains(occasion) else { return [] }
+        let clock = since == turn.now ? "stayed at" : "went from \(since.rfc3339()) to"
+        let next = turn.world.nextRun.map { "the next run is due at \($0.rfc3339())" } ?? "no run is planned"
+        var facts = ["the clock \(clock) \(turn.now.rfc3339()), and \(next)"]
+        if occasion == .sinkRequest, turn.world.hasForwardedExecutor {
+            facts.append("webhooks are forwarded to the application")
+        }
+        return facts + ([.webhook, .sinkRequest].contains(occasion) ? turn.world.unsentWebhookNotices.prefix(1) : [])
+    }
+
+    private static func list(_ examples: Examples) -> String {
+        examples.texts.map(quoted).joined(separator: ", ") + (examples.hasMore ? " and others" : "")
+    }
+
+    private static func quoted(_ text: String) -> String { PlainText.short(SecretMask.masked(text: text), 100) }
+}
