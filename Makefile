@@ -60,7 +60,7 @@ script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go lint-workflows
 
 .PHONY: help run build debug release swift check test test-ci test-all test-extra test-wheel wheel debug-wheel environments \
-	logged-debug logged-release logged-environments test-preparation test-and-go-on built \
+	debug-program debug-static logged-debug logged-release logged-environments test-preparation test-and-go-on built \
 	bench soak lint format packages test-packages ci-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(ALL_SUITES) $(LINTERS)
 MAKEFLAGS     += --no-print-directory
@@ -74,7 +74,7 @@ export S0MOCK_FAST_DEBUG := $(if $(filter none,$(DEBUG_INFO)),1)
 
 # Every suite finds the program under test in this variable.
 $(ALL_SUITES) built: export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
-$(filter-out test-document,$(ALL_SUITES)) debug-wheel: built
+$(filter-out test-document,$(ALL_SUITES)) debug-static: built
 built:
 	@[ -x "$$SCHEDULER0_MOCK_BINARY" ] || { echo "$$SCHEDULER0_MOCK_BINARY" 'is missing: run `make $(BUILD)`' >&2; exit 2; }
 
@@ -102,9 +102,16 @@ help:
 	@echo "make swift ARGS=…   run SwiftPM with this Makefile's flags, as in ARGS='test --filter FiringTests'"
 	@echo "make format         format the Swift sources"
 
-run: packages
-	swift build $(SWIFT_FLAGS) --product $(PRODUCT)
+run: debug-program
 	.build/debug/$(PRODUCT) serve $(ARGS)
+
+debug-program: packages
+	swift build $(SWIFT_FLAGS) --product $(PRODUCT)
+
+# The debug build as one file, with its licences. `pip install -e .` installs it after `make debug-program`.
+debug-static:
+	@bash .ci/link-static .build/static/$(PRODUCT)
+	@bash .ci/notices >.build/static/NOTICES
 
 # On Linux, one static executable.
 build: packages
@@ -296,10 +303,8 @@ test-python test-python-oldest: $(filter debug-wheel,$(BUILD)-wheel)
 	@bash python/tests/run.sh $(if $(findstring oldest,$@),--oldest) $(WHEEL) $(PYTEST_FLAGS) \
 		"--junitxml=$(JUNIT)/\$$PART.xml"
 
-debug-wheel:
+debug-wheel: debug-static
 	@rm -rf .build/dist
-	@bash .ci/link-static .build/static/$(PRODUCT)
-	@bash .ci/notices >.build/static/NOTICES
 	@export S0MOCK_PREBUILT=.build/static && $(BUILD_WHEEL) --outdir .build/dist
 
 # pip from a folder, a git URL and a source distribution; SwiftPM from a git URL. Slow: each compiles from scratch.

@@ -9,7 +9,7 @@ ADVICE = """this project's suites need a build and environments of their own. Ty
   make test          the Swift tests and the samples
   make test-all      every suite
   .ci/pytest FILE    one file of IntegrationTests/e2e, after `make debug`
-  pytest FILE        a test of your own, after `pip install .`
+  pytest FILE        a test of your own, after `pip install -e .`
 Examples/README.md says how to run the examples."""
 
 

@@ -31,7 +31,7 @@ REQUIREMENTS = (
 class ProgramHook(BuildHookInterface):  # type: ignore[type-arg]  # Its parameters differ between hatchling versions.
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         prebuilt = os.environ.get("S0MOCK_PREBUILT")
-        folder = Path(prebuilt).resolve() if prebuilt else compile_program(Path(self.root))
+        folder = Path(prebuilt).resolve() if prebuilt else compile_program(Path(self.root), version == "editable")
         program, notices = folder / NAME, folder / "NOTICES"
         if not (program.is_file() and notices.is_file()):
             raise SystemExit(f"{folder} must contain {NAME} and NOTICES")
@@ -44,14 +44,15 @@ class ProgramHook(BuildHookInterface):  # type: ignore[type-arg]  # Its paramete
         build_data["force_include"][str(notices)] = f"{licences}/NOTICES"
 
 
-def compile_program(root: Path) -> Path:
-    """Makes the release build and returns its folder."""
+def compile_program(root: Path, is_editable: bool) -> Path:
+    """Makes the release build, or for an editable install the build of `make run`, and returns its folder."""
     for tool in ("swift", "make"):
         if not shutil.which(tool):
             raise SystemExit(f"`{tool}` is not on the PATH. {REQUIREMENTS}")
-    if subprocess.run(["make", "notices"], cwd=root).returncode:
-        raise SystemExit(f"The build failed; its output is above. {REQUIREMENTS}")
-    return root / ".build" / "release"
+    for target in ["debug-program", "debug-static"] if is_editable else ["notices"]:
+        if subprocess.run(["make", target], cwd=root).returncode:
+            raise SystemExit(f"The build failed; its output is above. {REQUIREMENTS}")
+    return root / ".build" / ("static" if is_editable else "release")
 
 
 def span_library(program: bytes, folder: Path) -> Optional[Path]:
