@@ -51,18 +51,21 @@ def test_marker(scheduler0_mock):
 
 @pytest.mark.parametrize("number", range(3))
 def test_missed(scheduler0_mock, number):
-    requests.put(f"{scheduler0_mock.url}/__admin/faults/status")
+    requests.put(f"{scheduler0_mock.url}/__admin/faults/status", json={"where": {"method": "PUT"}})
+    if number == 2:
+        check_health(scheduler0_mock)
 """
 
 
 @pytest.mark.parametrize("options", [[], ["-n2"], ["--scheduler0-mock-strict", "--scheduler0-mock-fail-on-hazards"]])
 def test_one_cause_is_one_entry_and_fails_nothing(pytester, options):
     pytester.makepyfile(test_app=TESTS)
-    result = pytester.runpytest_subprocess("-Werror::UserWarning", "--scheduler0-mock-report=json=r.json", *options)
+    result = pytester.runpytest_subprocess("-Werror", "-pno:asyncio", "--scheduler0-mock-report=json=r.json", *options)
     assert result.ret == 0 and json.loads((pytester.path / "r.json").read_text())["findings"] == []
     assert re.findall("unused set-up in (.*)", result.stdout.str()) == [
         "test_app.py::test_marker", "3 tests, first in test_app.py::test_missed[0]",
     ]
+    result.stdout.fnmatch_lines(["  also in *1]", "  also in *2]", "*were GET /healthcheck"], consecutive=True)
 
 
 def test_the_option_fails_those_tests(fails):

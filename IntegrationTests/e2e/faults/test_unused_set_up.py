@@ -53,7 +53,7 @@ def notes(world, *steps):
 CREATE = api("POST", "jobs", [{**JOB, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}])
 LIST, HEALTH = api("GET", "jobs"), api("GET", "healthcheck")
 HOUR, DAY = control("POST", "clock/advance", by="PT1H"), control("POST", "clock/advance", by="PT24H")
-END, RESET = control("DELETE", "faults"), control("POST", "reset")
+END, RESET = control("DELETE", "faults"), lambda world: world.reset()
 OUTCOMES = control("PUT", "executors/456/outcomes", outcomes=[{"result": "failure"}])
 ASK = api("POST", "ai/prompt", {"prompt": "Remind me every day at 9am"})
 FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "trigger": "cron", "hour": 8})
@@ -74,10 +74,12 @@ FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "tri
     ([fault("status", after=1), LIST], "only 1 match"),
     ([fault("leader-change"), HOUR, CREATE], "its duration had ended before POST /jobs"),
     ([fault("no-leader"), LIST], "it did not apply to GET /jobs"),
-    ([fault("status"), fault("gateway-page"), LIST], "while the fault status applied"),
-    ([fault("status"), END, LIST], "before it was ended"),
-    ([fault("status"), RESET, LIST], "before the world was reset"),
-    ([OUTCOMES, DAY], "executor 456 never took effect: no job ran"),
+    ([fault("status"), fault("gateway-page"), LIST], "the fault status applied meanwhile"),
+    ([fault("status"), END, LIST], "between its set-up and its end"),
+    ([fault("status"), RESET, LIST], "between its set-up and the reset"),
+    ([control("PUT", "functions/app:tea", result="raises"), RESET, FLASK_JOB, DAY], "and the reset"),
+    ([sink("quickstart", 500), fault("webhook-status"), CREATE, DAY], "the fault webhook-status applied"),
+    ([OUTCOMES, DAY], "executor 456 never took effect: no scheduled run fell due"),
     ([sink("quikstart", 500), CREATE, DAY],
      "it received nothing after it was set up; the sinks that did are quickstart"),
     ([sink("quickstart", 500), sink("quickstart", 200), CREATE, DAY], "list them in one call"),
@@ -94,6 +96,7 @@ def test_the_note_gives_the_reason(scheduler0_mock, steps, reason):
     [fault("status", times=3), LIST, END],
     [fault("status"), LIST, RESET],
     [fault("status"), fault("status"), LIST],
+    [fault("status", times=1), RESET, fault("status", times=1), LIST],
     [fault("status", chance=0.01)],
     [fault("status"), control("PUT", "clock", mode="frozen", now="2027-01-01T00:00:00Z"), LIST],
     [fault("status"), control("PUT", "snapshots/a"), END, control("POST", "snapshots/a/restore"), LIST],

@@ -76,7 +76,7 @@ struct FunctionCall {
     /// Logs the call and returns its stubbed result.
     func make(_ api: FlaskAPScheduler, _ db: Database) throws -> FunctionBehaviour.Result {
         let behaviour = api.behaviours[function] ?? .usual
-        api.engine.setUps.use(.function(function))
+        if api.behaviours[function] != nil { api.engine.setUps.use(.function(function)) }
         api.engine.note(.functionCall, function)
         let id = try db.insert(
             "INSERT INTO flask_calls (at, func, job_id, args, kwargs, ends_at, failed) VALUES (?, ?, ?, ?, ?, ?, ?)",

@@ -9,9 +9,10 @@ package struct SetUpLedger: Sendable {
     private static let limit = 100
 
     package mutating func add(_ new: UnusedSetUp) {
-        // Repeating a set-up loses nothing, unless each was meant to apply a number of times.
+        // Repeating a set-up loses nothing, unless both were meant to be on and to apply a number of times.
         unused.removeAll {
-            $0.subject == new.subject && $0.end == nil && $0.setting == new.setting && $0.rule?.times == nil
+            $0.subject == new.subject && $0.setting == new.setting
+                && ($0.end == .reset || $0.end == nil && $0.rule?.times == nil)
         }
         replace(new.subject)
         if unused.count < Self.limit { unused.append(new) }
@@ -41,7 +42,7 @@ package struct SetUpLedger: Sendable {
 
     mutating func noteApplication(of fault: String) {
         use(.fault(fault))
-        changeCurrent { if !$0.fitting.texts.isEmpty { $0.rivals.add(fault) } }
+        changeCurrent { $0.rivals.add(fault) }
     }
 
     /// Notes that the world's state has been replaced, and now has these faults.

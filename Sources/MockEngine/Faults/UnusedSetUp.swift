@@ -49,7 +49,7 @@ package struct UnusedSetUp: Sendable {
     package private(set) var late = Examples()
     /// The number of matches that its `after` or `every` has skipped.
     package internal(set) var skipped: Int64 = 0
-    /// The other faults that have applied since the first fitting occasion.
+    /// The other faults that have applied meanwhile.
     package internal(set) var rivals = Examples()
 
     package init(_ subject: Subject, setting: JSON, awaiting occasion: Occasion, rule: FaultRule? = nil, since: Instant)

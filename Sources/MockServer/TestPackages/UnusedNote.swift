@@ -12,7 +12,7 @@ struct UnusedNote: Sendable {
     let cause: String
     let sentence: String
 
-    var line: String { "\(Self.name): \(sentence)" }
+    var line: String { "\(Self.name): \(sentence) (if that is meant, accept the difference \"\(Self.name)\")" }
     var json: JSON { ["cause": .string(cause), "text": .string(TestSummary.printable([sentence]))] }
 
     /// The note as one of a verdict's `findings`.
@@ -36,7 +36,7 @@ struct UnusedNote: Sendable {
 
     private init(_ unused: UnusedSetUp, in turn: WorldTurn) {
         let (kind, reason) = unused.reason(in: turn)
-        cause = "\(unused.title): \(kind)"
+        cause = "\(unused.title): \(kind)\(unused.period)"
         sentence = "\(unused.title) never took effect: \(reason)"
     }
 }
@@ -70,16 +70,17 @@ extension UnusedSetUp {
             return ("replaced", "a later call replaced it; \(remedyForReplacement)")
         }
         let (none, unmatched, instead) = phrases
-        let facts = others.texts.isEmpty ? [none + period] : [unmatched + period, "\(instead) \(Self.list(others))"]
+        let facts =
+            others.texts.isEmpty ? [none + period + rivalry] : [unmatched + period, "\(instead) \(Self.list(others))"]
         return ("no occasion", (facts + (end == nil ? factsAboutJobs(in: turn) : [])).joined(separator: "; "))
     }
 
-    private var period: String {
+    fileprivate var period: String {
         switch end {
         case nil: " after it was set up"
-        case .replaced: " before a later call replaced it"
-        case .removed: " before it was ended"
-        case .reset: " before the world was reset, loaded or restored"
+        case .replaced: " between its set-up and the call that replaced it"
+        case .removed: " between its set-up and its end"
+        case .reset: " between its set-up and the reset, load or restore of the world"
         }
     }
 
@@ -87,19 +88,19 @@ extension UnusedSetUp {
         switch occasion {
         case .request: ("no request was sent", "no request matched", "the requests were")
         case .task: ("no task followed", "no task matched", "the tasks were")
-        case .run: ("no job ran", "no run matched", "the runs were of")
+        case .run: ("no scheduled run fell due", "no run matched", "the runs were of")
         case .webhook: ("no webhook was sent", "no webhook matched", "the webhooks were for")
         case .sinkRequest: ("no sink received anything", "it received nothing", "the sinks that did are")
-        case .prompt: ("no prompt was answered", "it was the first match of no prompt", "the prompts were")
+        case .prompt: ("no prompt was answered", "no prompt got its answer", "the prompts were")
         case .functionCall: ("no function was called", "it was not called", "the calls were of")
         }
     }
 
+    private var rivalry: String { rivals.texts.isEmpty ? "" : "; the fault \(Self.list(rivals)) applied meanwhile" }
+
     private var whyUnsuitable: String {
-        let start = "it did not apply to \(Self.list(fitting))"
-        guard case .fault = subject else { return start }
-        let others = rivals.texts.isEmpty ? "" : ", while the fault \(Self.list(rivals)) applied"
-        return "\(start)\(others). Its effect: \(FaultEntry.named(setting.plainText("fault"))?.sees ?? "")"
+        let effect = FaultEntry.named(setting.plainText("fault")).map { ". Its own effect: \($0.sees)" }
+        return "it did not apply to \(Self.list(fitting))\(rivalry)\(effect ?? "")"
     }
 
     private var remedyForReplacement: String {
@@ -116,11 +117,10 @@ extension UnusedSetUp {
         guard others.texts.isEmpty, [.run, .webhook, .sinkRequest, .functionCall].contains(occasion) else { return [] }
         let clock = since == turn.now ? "stayed at" : "went from \(since.rfc3339()) to"
         let next = turn.world.nextRun.map { "the next run is due at \($0.rfc3339())" } ?? "no run is planned"
-        var facts = ["the clock \(clock) \(turn.now.rfc3339()), and \(next)"]
-        if occasion == .sinkRequest, turn.world.hasForwardedExecutor {
-            facts.append("webhooks are forwarded to the application")
-        }
-        return facts + ([.webhook, .sinkRequest].contains(occasion) ? turn.world.unsentWebhookNotices.prefix(1) : [])
+        let isForwarded = occasion == .sinkRequest && turn.world.hasForwardedExecutor
+        let unsent = [.webhook, .sinkRequest].contains(occasion) ? turn.world.unsentWebhookNotices.prefix(1) : []
+        return (isForwarded ? ["webhooks are forwarded to the application"] : Array(unsent))
+            + ["the clock \(clock) \(turn.now.rfc3339()), and \(next)"]
     }
 
     private static func list(_ examples: Examples) -> String {

@@ -37,5 +37,5 @@ def _of_class(owner: type) -> list[pytest.Mark]:
     return [each for each in markers if id(each) not in inherited]
 
 
-def _unpacked(marks: Any) -> list[pytest.Mark]:
+def _unpacked(marks: Any) -> list[Any]:
     return [getattr(each, "mark", each) for each in (marks if isinstance(marks, list) else [marks])]

@@ -18,7 +18,7 @@ def note(item: pytest.Item, notes: list[Any]) -> None:
 
 
 def summary(config: pytest.Config) -> list[str]:
-    """One entry for each cause, with the text of its first test."""
+    """One entry for each cause. A further test has its own text only where that differs from the first's."""
     causes: dict[str, dict[str, str]] = {}
     for each in sorted(notes_of(config), key=lambda each: each["test"]):
         causes.setdefault(each["cause"], {})[each["test"]] = each["text"]
@@ -28,7 +28,8 @@ def summary(config: pytest.Config) -> list[str]:
         place = f"{len(texts)} tests, first in {first}" if others else first
         lines += [f"scheduler0-mock: unused set-up in {place}", f"  {texts[first]}"]
         named = others if config.getoption("verbose", 0) > 0 else others[:_NAMED_TESTS]
-        lines += [f"  also in {test}" for test in named]
+        for test in named:
+            lines += [f"  also in {test}", *([f"    {texts[test]}"] if texts[test] != texts[first] else [])]
         if len(named) < len(others):
             lines.append(f"  and in {len(others) - len(named)} more, which -v lists")
     if lines:
