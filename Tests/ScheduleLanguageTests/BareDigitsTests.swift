@@ -53,6 +53,8 @@ import Testing
         "Please run backup 0200 daily except Sunday at 6am.", "Please run backup 0200 weekdays / Saturday at 6am.",
         "Please run backup 0200 Mon-Fri Sat 6am.", "Please run backup 0200 daily starting tomorrow at 3pm.",
         "Please run backup 0200 every day at 6pm too.", "Please feed the cat 0700 every day, evening at 6.",
+        "Please run backup 0200 March 1, March 2 at 6am.", "Please run backup 0200 1970-03-01, 1970-03-02 at 6am.",
+        "Please run backup 0200 the 1st, the 15th at 6am.",
     ])
     func otherPromptsWithTwoTimesStayRefused(prompt: String) {
         let reason: String? = if case .refused(let refusal) = schedule(request(prompt)) { refusal.reason } else { nil }

@@ -42,10 +42,23 @@ struct BareDigits {
             }
         }
         let days = phrase.map(\.lowerBound).reduce(time.range.lowerBound, min)..<time.range.lowerBound
-        let addsTime = namesSeveralDays(days) || reader.after(time.range.upperBound, "too|also|as well") != nil
+        let addsTime =
+            namesSeveralDays(days) || listsDates(days)
+            || reader.after(time.range.upperBound, "too|also|as well") != nil
         // A round number can be the first of two times: "backup 0200 weekdays and Saturday at 6am".
         if addsTime, reader.number(first)?.isMultiple(of: 5) == true { return [] }
         return isOnePhrase ? doubtful.flatMap(\.range).filter(reader.isHourOfDay) : []
+    }
+
+    /// "March 1, March 2", "the 1st, the 15th"; not "March 3, 2027".
+    private func listsDates(_ range: Range<Int>) -> Bool {
+        func isOfDate(_ index: Int) -> Bool {
+            switch reader.kind(index) {
+            case .ordinal, .date, .slashed, .number(1...31): true
+            default: false
+            }
+        }
+        return range.split { reader.isMark($0, ",") }.count { $0.contains(where: isOfDate) } > 1
     }
 
     private func namesSeveralDays(_ range: Range<Int>) -> Bool {

@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// Phrases that cannot be scheduled because they are vague, past, impossible or dependent on an event.
 ///
-/// Documented: schedule-language 3 and 4, point 11.
+/// Documented: schedule-language 3 and 5, point 11.
 extension Reader {
     typealias RefusalFound = (refusal: Refusal, next: Int)
 
