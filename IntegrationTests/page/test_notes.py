@@ -66,6 +66,23 @@ class NoteTests(InBrowser):
             self.assertEqual(page.evaluate(POSITIONS), before, width)
             page.close()
 
+    def test_a_banner_does_not_cover_the_focused_row(self):
+        self.world.call("PUT", "settings", {"executionQuota": 30})
+        self.world.call("POST", "clock/advance", {"by": "P20D"})
+        overlap = """document.activeElement.getBoundingClientRect().bottom
+            - document.querySelector("#banners").getBoundingClientRect().top"""
+        for width, height in [(800, 900), (1366, 625)]:
+            page = self.with_jobs(width)
+            page.set_viewport_size({"width": width, "height": height})
+            expect(page.locator("#quota")).to_be_visible()
+            page.click("[data-tab=deliveries]")
+            expect(page.locator("#list button.line").nth(15)).to_be_attached()
+            for _ in range(30):
+                page.keyboard.press("j")
+                self.assertLessEqual(page.evaluate(overlap), 1, width)
+            expect(page.locator("#list button.line").last).to_be_focused()
+            page.close()
+
     def test_the_end_of_all_runs_moves_no_control_on_a_phone(self):
         page = self.with_jobs(400)
         before = page.locator("#buttons").bounding_box()

@@ -262,6 +262,12 @@ import Testing
         #expect(rules == ["self-check-failed", doesNotNeed])
     }
 
+    @Test func aCrashAfterAFailedTaskDoesNotShowWhatTheApplicationMadeOfIt() throws {
+        let facts = try #require(Self.all.first { $0.rule.name == "failed-task-crashes" }).facts
+        #expect(
+            Rule.failedTaskCrashes.verdict(on: facts)?.reason == "the application crashed after the task had failed")
+    }
+
     @Test func everyRuleHasACaseAndANameOfItsOwn() {
         let listed = (Rule.precedence + Rule.handlerPrecedence).map(\.name)
         #expect(listed.sorted() == Set(Self.all.map(\.rule.name)).sorted())

@@ -168,7 +168,7 @@ class World:
             to, by = None, {"by": to}
         if (to is not None) + (next is not None) + bool(by) != 1 or isinstance(to, (int, float)):
             raise TypeError("advance() takes one of: a duration such as days=7, to=, next=")
-        duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else timedelta(**by) if by else None
+        duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else _duration("advance", by, "; to= moves to a date") if by else None
         instant = None if to is None or isinstance(to, timedelta) else rfc3339(to)
         body = members({"by": duration, "to": instant, "next": next, "dry_run": dry_run})
         if wait_for_workers:
@@ -206,7 +206,7 @@ class World:
 
     def upcoming(self, **within: float) -> List[Run]:
         """The runs to come: `upcoming(days=1)`."""
-        rows = self.call("GET", "schedule" + query(for_=iso8601(timedelta(**within or {"days": 1})), limit=100_000))
+        rows = self.call("GET", "schedule" + query(for_=iso8601(_duration("upcoming", within or {"days": 1})), limit=100_000))
         if rows.get("truncated"):
             raise ValueError("more than 100,000 runs are due in that period; ask for a shorter one")
         return [read(Run, row) for row in rows["runs"]]
@@ -439,6 +439,16 @@ def _log(page: Dict[str, Any], name: str, limit: int) -> List[Any]:
     elif page["total"] > len(rows) and limit == ALL:
         warn(f"this list has {len(rows):,} of {page['total']:,} entries", stacklevel=3)
     return rows
+
+
+def _duration(method: str, units: Dict[str, Any], alternative: str = "") -> timedelta:
+    known = ["weeks", "days", "hours", "minutes", "seconds", "milliseconds", "microseconds"]
+    for name in units:
+        if name not in known:
+            raise TypeError(
+                f"{method}() has no argument {name}: a duration has {', '.join(known)}; "
+                f"months and years are not accepted{alternative}")
+    return timedelta(**units)
 
 
 def _segment(name: str) -> str:

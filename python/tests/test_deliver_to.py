@@ -377,3 +377,17 @@ def test_due(db, scheduler0_mock, application):
     assert scheduler0_mock.advance(days=1).failed == 1
     assert list(map(type, RECEIVERS[scheduler0_mock.url].errors)) == [ZeroDivisionError]
 """, count=2)
+
+
+@pytest.mark.asyncio
+async def test_a_manual_run_reaches_the_tests_loop_as_the_report_advises(scheduler0_mock):
+    loop = asyncio.get_running_loop()
+
+    async def handle(webhook):
+        assert asyncio.get_running_loop() is loop
+
+    scheduler0_mock.deliver_to(handle)
+    daily(scheduler0_mock)
+    assert scheduler0_mock.run(1).state == "failed"
+    assert "await asyncio.to_thread(scheduler0_mock.run, 1)" in describe(RECEIVERS[scheduler0_mock.url])[-1]
+    assert (await asyncio.to_thread(scheduler0_mock.run, 1)).state == "success"

@@ -72,3 +72,10 @@ def test_a_log_or_sink_says_when_it_has_lost_entries(scheduler0_mock, recwarn):
 ])
 def test_text_is_escaped_once(text, shown):
     assert printable(text) == printable(shown) == shown
+
+
+def test_a_duration_has_no_months(scheduler0_mock):
+    with pytest.raises(TypeError, match="no argument months: .* months and years are not accepted; to="):
+        scheduler0_mock.advance(months=1)
+    with pytest.raises(TypeError, match="no argument years"):
+        scheduler0_mock.upcoming(years=1)

@@ -203,6 +203,7 @@ def test_a_date_from_the_wall_clock_is_explained(scheduler0_mock, hours):
     add_jobs(scheduler0_mock, scheduler0_mock.sink("a").url, spec="", startDate=date.isoformat())
     (found,) = [row for row in scheduler0_mock.differences() if row.name == "past-dates-refused"]
     assert ("two clocks differ" in found.sentence) == ("X-Mock-Now" in found.instead) == (hours > 0)
+    assert hours < 0 or f"(startDate is {date:%Y-%m-%d}" in found.sentence
 
 
 @pytest.mark.scheduler0_mock(sync_time=True)

@@ -28,6 +28,8 @@ NODE = "TypeError: no plan\n" + "    at next (router.js:7:1)\n" * 60
     pytest.param(PAGE, ["KeyError at /due\n'plan'\\u{1b}[2J a setting"], id="page"),
     pytest.param(NODE + "    at the end", ["TypeError: no plan", "at the end"], id="error first"),
     pytest.param(TRACEBACK + "KeyError: 'plan'" + "\n" * 20, ["Traceback", "KeyError: 'plan'"], id="error last"),
+    pytest.param(
+        'Traceback:\n  File "app.py", line 1\nSQLError: no table\n' + "column\n" * 50, ["SQLError"], id="early error"),
     pytest.param(GROUP.replace("\n", "\r\n"), ERRORS, id="exception group"),
     pytest.param(
         TRACEBACK + "ValidationError: 9 errors\n" + "plan\n  Field required\n" * 9 + "the end",
@@ -49,7 +51,9 @@ def test_a_terminal_shows_the_error_in_a_long_response(scheduler0_mock, program,
         scheduler0_mock.call("POST", "jobs", {**DAILY, "executorId": executor(scheduler0_mock, app.url)})
         lines = on_terminal([program, "run", "1", "--url", scheduler0_mock.url], 80)
     text = "\n".join(lines)
-    assert len(lines) <= 35 and [part for part in [*parts, "--json"] if part not in text] == [], text
+    assert len(lines) <= 40 and [part for part in [*parts, "--json"] if part not in text] == [], text
+    screen = "\n".join(lines[-23:])
+    assert [part for part in parts if "Error" in part and part not in screen] == [], text
 
 
 @pytest.mark.parametrize("name", ["run", "resend"])

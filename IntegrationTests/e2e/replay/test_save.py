@@ -272,3 +272,25 @@ def test_the_servers_input_files_are_not_replaced(cli, tmp_path, option, text):
             assert result.returncode == 2 and f"the server's --{option.replace('_', '-')}" in result.stderr
         assert cli("save", "copy.json", "--url", server.url).returncode == 0
     assert (tmp_path / "input.json").read_text() == text
+
+
+@pytest.mark.parametrize("fault", ["webhook-twice", "webhook-overlap", "wrong-secret"])
+def test_a_sinks_copies_of_one_instant_replay(scheduler0_mock, save, cli, tmp_path, fault):
+    for _ in range(2):
+        scheduler0_mock.call("POST", "jobs", {"spec": "0 0 * * * *", "startDate": "2026-01-01T01:00:00Z"})
+    scheduler0_mock.fault(fault)
+    scheduler0_mock.advance(days=2)
+    received = scheduler0_mock.call("PUT", "sinks/quickstart", {"answers": []})["received"]
+    assert [json.loads(each["body"])["job"]["id"] for each in received] == [1, 2] * 50
+    recording = save(scheduler0_mock)
+    assert [cli("replay", "bug.json").returncode for _ in range(3)] == [0] * 3
+
+    # An older release could record the copies in the other order.
+    response = recording["steps"][-1]["response"]
+    sink = json.loads(response["body"])
+    first, second = sink["received"][-2:]
+    first["body"], second["body"] = second["body"], first["body"]
+    response["body"] = json.dumps(sink)
+    for revision, code in [(11, 0), (12, 1)]:
+        (tmp_path / "bug.json").write_text(json.dumps({**recording, "revision": revision}))
+        assert cli("replay", "bug.json").returncode == code

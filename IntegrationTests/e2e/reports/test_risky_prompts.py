@@ -129,7 +129,7 @@ def test_a_refused_prompt_has_a_hint_in_the_request_log_and_the_failure_report(w
 def test_the_hint_fits_the_reason(world, prompt, diagnosis, suggests_please):
     assert send(world, prompt).status_code == 422
     hint = world.requests()[-1].hint
-    assert diagnosis in hint and ('"Please"' in hint) == suggests_please
+    assert diagnosis in hint and ('"Please"' in hint) == (suggests_please or "a negation" in hint)
     assert send(world, f"Please {prompt.rstrip('.')}.").ok == suggests_please
 
 
@@ -211,3 +211,19 @@ def test_the_summary_does_not_promise_more_prompts_than_a_report_has(cli, world,
     finding |= {"count": 1001, "occurrences": finding["occurrences"][:1] * 1000}
     (tmp_path / "run.json").write_text(json.dumps(report))
     assert "report quotes 1000 of them" in cli("report", "run.json").stderr
+
+
+def test_the_hint_for_a_negation_asks_for_please_and_a_full_stop(world):
+    assert send(world, "Delete completed jobs every day at 2am").status_code == 422
+    assert re.search('"purge".*"Please" and ends with a full stop', world.requests()[-1].hint)
+
+
+def test_github_gets_the_whole_advice_and_each_report_on_a_new_line(cli, tmp_path, monkeypatch):
+    monkeypatch.setenv("GITHUB_STEP_SUMMARY", str(tmp_path / "step.md"))
+    script = f"{SEND}import os; send(os.environ['SCHEDULER0_BASE_URL'], {RISKY!r}); print('done', end='')"
+    options = ["--api-level=1.2", "--report=github", "--report=json=r"]
+    for _ in range(2):
+        result = cli("exec", *options, "--", sys.executable, "-c", script)
+    (finding,) = json.loads((tmp_path / "r").read_text())["findings"]
+    assert finding["advice"] in re.search("^::warning.*", result.stdout, re.MULTILINE)[0]
+    assert len(re.findall(r"(?:\A|\n\n)## ", (tmp_path / "step.md").read_text())) == 2

@@ -4,6 +4,8 @@ import Scheduler0MockUserInput
 package struct GitHubReport: Sendable {
     /// GitHub shows ten annotations of each level per step. Further findings appear only in the summary.
     static let annotationLimit = 10
+    /// GitHub's runner cuts an annotation's message at 4,096 characters.
+    private static let messageLimit = 4_000
     /// Findings shown in full in the summary, which may hold 1 MiB.
     static let findingLimit = 50
     /// A longer summary is truncated, because GitHub would reject it entirely.
@@ -32,7 +34,8 @@ package struct GitHubReport: Sendable {
             let text = FindingText(finding, in: report.coverage)
             let lines = [text.extent, text.advice.map { "to do: \($0)" }, text.title].compactMap(\.self)
             return Self.command(
-                level, title: PlainText.short(text.sentence, 150), PlainText.short(lines.joined(separator: "\n"), 300))
+                level, title: PlainText.short(text.sentence, 150),
+                PlainText.short(lines.joined(separator: "\n"), Self.messageLimit))
         }
     }
 

@@ -292,7 +292,7 @@ function walk(event) {
   const row = event.target.closest(".what, .line"), down = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1 }[event.key];
   if (down) {
     const all = [...document.querySelectorAll(event.target.closest("#journal") ? "#list button.line" : "button.what")], next = all[row ? all.indexOf(row) + down : 0];
-    if (next) { event.preventDefault(); next.focus(); }
+    if (next) { event.preventDefault(); next.focus(); next.scrollIntoView({ block: "nearest" }); }
   } else if (row?.matches(".what")) {
     const { job: id } = row.parentNode.dataset, marks = state.lanes.get(id) || [], from = state.cursor?.id === id ? state.cursor.at : shown;
     const mark = event.key === "ArrowRight" ? marks.find(mark => mark.at > from) : marks.findLast(mark => mark.at < from);
@@ -301,6 +301,8 @@ function walk(event) {
 }
 
 new ResizeObserver(() => draw()).observe($("axis"));
+// Where the page itself scrolls, the browser then keeps a focused row clear of the banners.
+new ResizeObserver(() => { document.documentElement.style.scrollPaddingBottom = `${$("banners").offsetHeight}px`; }).observe($("banners"));
 for (const leave of ["pointerleave", "focusout"]) {
   lanes.addEventListener(leave, () => setTimeout(() => state.loaded && !lanes.matches(":hover, :focus-within") && drawJobs()));
 }

@@ -20,6 +20,8 @@ package struct ReplayVerdict: Sendable {
 
     private let steps: [Recording.Step]
     let isOlder: Bool
+    /// Before revision 12, a sink got the copies that a fault adds in any order.
+    private let hasUnorderedCopies: Bool
     private let corrections: [Correction]
     private var noted: [Note] = []
     /// The first step whose status was corrected.
@@ -28,6 +30,7 @@ package struct ReplayVerdict: Sendable {
     init(of recording: Recording) {
         steps = recording.steps
         isOlder = recording.revision < Recording.revision
+        hasUnorderedCopies = recording.revision < 12
         corrections = (Correction.all + Correction.ofPrompts(in: steps)).filter { recording.revision < $0.revision }
     }
 
@@ -73,7 +76,12 @@ package struct ReplayVerdict: Sendable {
         // A recording has a seed as JSON and may have no labels: see `Recording+Secrets.swift`.
         let action = steps[index].action
         guard !action.loadsSeed else { return nil }
-        for difference in BodyComparison.differences(recorded: recorded, replayed: replayed) {
+        let differences = BodyComparison.differences(recorded: recorded, replayed: replayed)
+        if let first = differences.first, hasUnorderedCopies, BodyComparison.haveSameSinkRequests(recorded, replayed) {
+            note(index, first.description, "a sink now gets the webhooks of one instant in a fixed order")
+            return nil
+        }
+        for difference in differences {
             if action.listsJobs, difference.path.dropFirst(2) == ["label"] { continue }
             // A recording has a webhook's final response, but not the redirects that led to it.
             if action.resendsWebhook, difference.path == ["redirect"] { continue }

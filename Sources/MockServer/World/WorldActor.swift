@@ -21,6 +21,7 @@ actor WorldActor {
     private let extraWebhooks: ExtraWebhooks
     private let earlyWebhooks = EarlyWebhooks()
     private var deliveries = DeliveryQueue()
+    private var lastWithCopies: Task<Void, Never>?
     private var alarm = Alarm()
     private var numbers: DeliveryNumbers
     private let chosenLane = Mutex<LongWork?>(nil)
@@ -244,13 +245,17 @@ actor WorldActor {
             let delivery = prepared(next)
             let start = clock.uptime
             let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
-            let task = Task {
+            // A sink gets the copies of one instant in a fixed order, so that a recording replays.
+            let isOrdered = delivery.copies != nil && sinkResponse?.takesRealTime == false
+            let task = Task { [earlier = isOrdered ? lastWithCopies : nil] in
+                await earlier?.value
                 if let early = earlyWebhooks.takeUnlogged(for: delivery) {
                     return settle(early.row, await early.outcome.value, since: start)
                 }
                 let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
                 settle(delivery, delivered, since: start)
             }
+            if isOrdered { lastWithCopies = task }
             deliveries.started(delivery, task)
         }
     }

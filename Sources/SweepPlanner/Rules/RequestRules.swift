@@ -130,7 +130,7 @@ extension Rule {
         when: "A failed task led to a programming error in the application."
     ) { facts in
         guard facts.request.signal == .crash else { return nil }
-        return .finding("the application took the failed task for a success, and crashed")
+        return .finding("the application crashed after the task had failed")
     }
 
     static let taskNeverRead = Rule(

@@ -54,9 +54,15 @@ enum BodyExcerpt {
         var kept = Set(filled.prefix(startRows) + starts + lastException.prefix(startRows))
         for row in filled.reversed() where kept.count < Terminal.maximumRows { kept.insert(row) }
         kept.formUnion(filled.prefix(Terminal.maximumRows))
-        return filled.indices.compactMap { index in
+        let shown = filled.indices.compactMap { index in
             kept.contains(filled[index]) ? rows[filled[index]] : kept.contains(filled[index - 1]) ? "…" : nil
         }
+        // The first rows scroll off a small terminal, so an error among them is repeated.
+        let errors =
+            starts.isEmpty
+            ? Array(filled.prefix(startRows)) : starts.filter(filled.prefix(Terminal.maximumRows).contains)
+        guard !errors.isEmpty, kept.count > Terminal.maximumRows else { return shown }
+        return shown + ["Repeated from above:"] + errors.map { rows[$0] }
     }
 
     private struct Page {

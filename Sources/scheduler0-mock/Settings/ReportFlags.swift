@@ -67,7 +67,8 @@ struct ReportFlags: ParsableArguments {
                 Standard.output.write(text)
             } else {
                 // These lines are meant as commands. Users' text in them is escaped already.
-                Standard.output.write(Array(text.utf8))
+                // A command must begin a line, and another program's output may have left one open.
+                Standard.output.write(Array("\n\(text)".utf8))
             }
             guard destination.format == .github, let path = environment.variables["GITHUB_STEP_SUMMARY"], !path.isEmpty
             else { continue }
@@ -81,7 +82,8 @@ struct ReportFlags: ParsableArguments {
         let url = URL(fileURLWithPath: path)
         do {
             let before = FileManager.default.fileExists(atPath: path) ? try Data(contentsOf: url) : Data()
-            try (before + Data(text.utf8)).write(to: url)
+            // Markdown needs a blank line after the HTML with which an earlier report ends.
+            try (before + Data((before.isEmpty ? text : "\n\n\(text)").utf8)).write(to: url)
         } catch {
             throw .cannotStart("the step summary \(path) cannot be written")
         }

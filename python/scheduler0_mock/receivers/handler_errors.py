@@ -26,7 +26,8 @@ def describe(receiver: Receiver) -> list[str]:
     if receiver.met_blocked_loop:
         lines.append(
             "a synchronous call blocked the test's event loop, so the handler ran on another one; "
-            "use `await scheduler0_mock.advance_async(...)`"
+            "use `await scheduler0_mock.advance_async(...)` to advance, and a thread for any other call, "
+            "as in `await asyncio.to_thread(scheduler0_mock.run, 1)`"
         )
     return lines + sorted(receiver.advice)
 

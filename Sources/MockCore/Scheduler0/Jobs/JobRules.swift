@@ -176,7 +176,8 @@ struct JobRules {
         api.differences.note(quirk.name, .status(problem.status)) {
             Difference(
                 name: quirk.name, pointer: pointer,
-                sentence: "\(cause) (\(date); the world is at \(clock.now)), and the real server rejects past dates",
+                sentence: "\(cause) (\(name) is \(date); the world is at \(clock.now)), "
+                    + "and the real server rejects past dates",
                 instead: advice)
         }
     }

@@ -49,9 +49,10 @@ struct ClassifierHint {
             Self.synonym(of: word).map { "write a verb such as \"\($0)\" for \"\(word)\"" }
                 ?? "say what should happen without \"\(word)\", as in \"unpaid invoices\" or \"except Sundays\""
         }
-        if !reworded.hasJobs {
-            let otherwise = "if it is still refused, 'scheduler0-mock prompt' says why"
-            steps.append(isCuredByPlease(reworded) ? Self.politeCommand : otherwise)
+        // Without these, the real classifier refuses some of the suggested verbs.
+        steps.append(Self.politeCommand)
+        if !reworded.hasJobs, !isCuredByPlease(reworded) {
+            steps.append("if it is still refused, 'scheduler0-mock prompt' says why")
         }
         // The real classifier refuses "skip" and "hold off" before some nouns.
         let isOnlyInMock =
