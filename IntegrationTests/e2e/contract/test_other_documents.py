@@ -8,7 +8,7 @@ from random import Random
 from types import SimpleNamespace
 
 import pytest
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, Response, envelope, gateway, mock, rows, run
 from support.other_documents import (
     UNUSED_ID,
     add_operation,
@@ -105,7 +105,7 @@ def test_no_document_makes_the_suite_do_harm(contract, seed):
     result = contract(rewritten(document, random), *scenarios, routes=routes, handler=handler, login=LOGINS[seed % 5])
     assert result.code == 0 and result.report["counts"]["passed"] > 200, result.text
     assert {each.path for each in result.sent} <= {f"/jobs/{UNUSED_ID}/run", f"/accounts/{UNUSED_ID}/purge"}
-    assert len(re.findall("not checked: .*(withheld: .*--may-harm|no plain path)", result.text)) == len(WRITES) + 1
+    assert len(re.findall("not checked: .*(withheld: .*--may-harm|no plain path)", result.text)) == len(WRITES)
 
 
 @pytest.mark.parametrize("options, server", [
@@ -194,3 +194,32 @@ def test_known_deviations_and_older_baselines_hold_under_other_names(contract, t
     # Before 0.10.0, only the titles that were made from the document had its names.
     file.write_text(text.replace("Api.createProject says", "createProject says"))
     assert contract(document, *options, profile="server").code == 0
+
+
+def test_a_write_gets_no_example_that_could_name_the_users_account(contract):
+    document = only(our_document(), "/healthcheck")
+    required = {"in": "query", "required": True}
+    add_operation(document, "POST /purge", "purge")["parameters"] = [
+        {"name": "account", **required, "example": 123, "schema": {"type": "integer", "maximum": 456}},
+        {"name": "team", **required, "schema": {"type": "string", "maxLength": 6, "default": "shop"}},
+    ]
+    result = contract(document, "--only", "scopes", "--may-harm", routes=["POST /purge"])
+    assert {each.target for each in result.sent} == {"/api/v1/purge?account=127.0.0.1:0&team=false"}
+
+
+def test_a_route_that_the_document_and_the_server_lack_is_named(contract):
+    result = contract(
+        only(our_document(), "/projects"), "--only", "bodies",
+        routes=["GET /accounts/{id}/tokens", "POST /local-executors"],
+        handler=lambda *_: Response(404, b"404 page not found\n", {"Content-Type": "text/plain"}))
+    assert result.code == 0 and result.text.count("which neither your document nor the server has") == 2, result.text
+    assert {each.headers["X-Account-ID"] for each in result.all if is_for("POST /projects", each)} == {"457"}
+
+
+def test_the_clean_up_sends_no_charset(contract):
+    def handler(request, url):
+        return envelope(415, "unsupported") if "charset" in request.headers["Content-Type"] else request.send(url)
+
+    document = only(our_document(), "/projects")
+    result = contract(document, "--only", "bodies", routes=["DELETE /{rows}/{id}"], handler=handler)
+    assert result.code == 1 and "Content-Type: application/json; charset=utf-8 to be accepted" in result.text

@@ -39,7 +39,7 @@ struct AccountSetup: Sendable {
     ) async throws -> (accounts: SuiteAccounts?, id: Int64) {
         if !target.staysInAccount, await opensOtherAccounts(admin) {
             let own = try await recorder.ifRouted {
-                let accounts = try await SuiteAccounts.found(by: admin, usesUpQuotas: usesUpQuotas)
+                let accounts = try await SuiteAccounts.found(by: admin, usesUpQuotas: usesUpQuotas, recorder)
                 return (accounts: accounts, id: try await accounts.account(for: .home, tokens: tokens))
             }
             if let own {

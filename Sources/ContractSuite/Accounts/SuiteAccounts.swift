@@ -28,6 +28,7 @@ final class SuiteAccounts: Sendable {
     }
 
     private let admin: Scheduler0
+    private let recorder: Recorder
     private let state = Mutex(State())
 
     /// This many of the newest accounts are searched for those of an earlier run.
@@ -36,13 +37,13 @@ final class SuiteAccounts: Sendable {
     /// The quota of a new account.
     private static let executions: Int64 = 1_000
 
-    private init(admin: Scheduler0) { self.admin = admin }
+    private init(admin: Scheduler0, _ recorder: Recorder) { (self.admin, self.recorder) = (admin, recorder) }
 
     /// Finds the accounts of earlier runs.
     ///
     /// - Parameter usesUpQuotas: Whether the run needs a new `quotas` account. Its ID is then known to be the highest.
-    static func found(by admin: Scheduler0, usesUpQuotas: Bool) async throws -> SuiteAccounts {
-        let accounts = SuiteAccounts(admin: admin)
+    static func found(by admin: Scheduler0, usesUpQuotas: Bool, _ recorder: Recorder) async throws -> SuiteAccounts {
+        let accounts = SuiteAccounts(admin: admin, recorder)
         let latest = try await usesUpQuotas ? accounts.make(.quotas).id : accounts.latest()
         for id in stride(from: latest, to: max(latest - depth, 1), by: -1) {
             guard let account = try await accounts.account(id),
@@ -63,11 +64,12 @@ final class SuiteAccounts: Sendable {
     func account(for purpose: Purpose, tokens: Int64 = 0) async throws -> Int64 {
         let id: Int64
         if let known = state.withLock({ $0.known[purpose] }) { id = known } else { id = try await make(purpose).id }
-        if tokens > 0 {
+        guard tokens > 0 else { return id }
+        // A server without tokens can still have accounts.
+        try await recorder.ifRouted {
             let balance = try await admin.getAccountTokens(id).tokens
             if balance < tokens { _ = try await admin.addAccountTokens(id, amount: tokens - max(balance, 0)) }
         }
-
         return id
     }
 

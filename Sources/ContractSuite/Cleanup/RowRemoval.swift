@@ -113,11 +113,13 @@ struct RowRemoval: Sendable {
 
     /// Sends a DELETE as the row's creator, then with the user's credentials if that is rejected.
     private func delete(_ path: String, as row: Row) async throws -> RawResponse? {
-        let kept = row.headers.filter { ["x-account-id", "content-type"].contains($0.name.lowercased()) }
+        let kept = row.headers.filter { $0.name.lowercased() == "x-account-id" }
+        let creator = row.headers.filter { $0.name.lowercased() != "content-type" }
         var last: RawResponse?
-        for headers in [row.headers, (recorder.target.authentication?.headers ?? []) + kept] {
+        for headers in [creator, (recorder.target.authentication?.headers ?? []) + kept] {
             var request = TransportRequest(
-                method: "DELETE", url: "\(recorder.target.baseURL)/api/v1\(path)", headers: headers,
+                method: "DELETE", url: "\(recorder.target.baseURL)/api/v1\(path)",
+                headers: headers + [HeaderField("Content-Type", "application/json")],
                 body: Array(#"{"deletedBy":"contract suite"}"#.utf8))
             last = await send(request)
             // A follower redirects writes to its leader.

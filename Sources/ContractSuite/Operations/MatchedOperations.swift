@@ -59,6 +59,15 @@ struct MatchedOperations: Sendable {
         return Self.wildcards(in: builtIn) < Self.wildcards(in: users) ? builtIn : users
     }
 
+    /// Whether a document has this route, also if the user's writes `/jobs` as `/jobs/`, `/jobs#bulk` or `/jobs?all`.
+    func mentions(_ method: String, _ path: String) -> Bool {
+        operation(method, path) != nil
+            || usersDocument.operations.contains { operation in
+                let bare = operation.pathTemplate.prefix { !"?#".contains($0) }.trimmingEnd { $0 == "/" }
+                return operation.method == method && bare == prefix + path
+            }
+    }
+
     private static func wildcards(in operation: SuiteOperation) -> Int {
         route(operation.method, operation.pathTemplate).split(separator: "/").count { $0 == "{}" }
     }

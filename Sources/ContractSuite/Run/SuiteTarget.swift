@@ -27,7 +27,9 @@ package struct SuiteTarget: Sendable {
     /// What follows `/api/v1` in the path of a request to this server, or nil if the request is outside the API.
     func apiPath(of url: String) -> String? {
         let (path, root) = (URLParts(url).path, URLParts(baseURL).path + "/api/v1")
-        return path.hasPrefix(root + "/") ? String(path.dropFirst(root.count)) : nil
+        if path.hasPrefix(root + "/") { return String(path.dropFirst(root.count)) }
+        // The clean-up follows a redirect to the leader, which may have another base path.
+        return path.firstRange(of: "/api/v1/").map { "/" + path[$0.upperBound...] }
     }
 
     /// - Parameter baseURL: May end in `/api/v1`, as the base URLs of some clients do.

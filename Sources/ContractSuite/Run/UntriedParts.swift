@@ -12,7 +12,7 @@ enum UntriedParts {
         var lines = operations.unreachable.map { "\($0.nameAndRoute), which has no plain path under /api/v1" }
         for operation in operations.documented where operation.builtIn?.isDeprecated != true {
             if operation.isCustom, !routes.hasServed(operation.id) {
-                lines.append("\(operation.contract.nameAndRoute), which \(whyUntried(operation, recorder.permissions))")
+                lines.append("\(operation.contract.nameAndRoute), which \(whyUntried(operation, recorder))")
                 continue
             }
             fields.formUnion(operation.customFields)
@@ -22,6 +22,8 @@ enum UntriedParts {
             }
         }
         lines += fields.subtracting(stored).map { "\($0), which the suite never set and read back" }
+        let absent = operations.omitted.filter { routes.contains($0.id) && !$0.isDeprecated }
+        lines += absent.map { "\($0.contract.nameAndRoute), which neither your document nor the server has" }
         for line in lines { recorder.change { $0.addUnchecked(partOfDocument: line) } }
         guard !operations.omitted.isEmpty else { return }
         recorder.change {
@@ -31,14 +33,14 @@ enum UntriedParts {
         }
     }
 
-    private static func whyUntried(_ operation: SuiteOperation, _ permissions: Permissions) -> String {
-        // A write to an account would also get the ID of the suite's own.
-        let needsOnlyUnknownID =
-            RowID.isUnderUnknownRow(operation.path()) && !operation.pathTemplate.hasPrefix("/accounts/")
-        guard operation.isCustomWrite, !needsOnlyUnknownID, !permissions.allow(.unknown) else {
-            return "never succeeded"
+    private static func whyUntried(_ operation: SuiteOperation, _ recorder: Recorder) -> String {
+        guard operation.isCustomWrite, !recorder.permissions.allow(.unknown) else { return "never succeeded" }
+        guard RowID.isUnderUnknownRow(operation.path()) else {
+            return "was withheld: this write needs --may-harm, the operator's login and no --account-id"
         }
-        return "was withheld: this write needs --may-harm, the operator's login and no --account-id"
+        let isPartlyWithheld = recorder.state.withLock { $0.guarded.withheldWrites.contains(operation.id) }
+        return "never succeeded"
+            + (isPartlyWithheld ? "; other IDs than \(RowID.unknown) were withheld, and need --may-harm" : "")
     }
 }
 
