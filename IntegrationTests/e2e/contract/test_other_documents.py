@@ -201,18 +201,19 @@ def test_a_write_gets_no_example_that_could_name_the_users_account(contract):
     required = {"in": "query", "required": True}
     add_operation(document, "POST /purge", "purge")["parameters"] = [
         {"name": "account", **required, "example": 123, "schema": {"type": "integer", "maximum": 456}},
-        {"name": "team", **required, "schema": {"type": "string", "maxLength": 6, "default": "shop"}},
+        {"name": "team", **required, "schema": {"enum": ["all", "mine"]}},
     ]
     result = contract(document, "--only", "scopes", "--may-harm", routes=["POST /purge"])
-    assert {each.target for each in result.sent} == {"/api/v1/purge?account=127.0.0.1:0&team=false"}
+    assert {each.target for each in result.sent} == {"/api/v1/purge?account=127.0.0.1:0&team=127.0.0.1:0"}
 
 
 def test_a_route_that_the_document_and_the_server_lack_is_named(contract):
     result = contract(
-        only(our_document(), "/projects"), "--only", "bodies",
+        only(our_document(), "/projects"), "--only", "bodies,executions",
         routes=["GET /accounts/{id}/tokens", "POST /local-executors"],
         handler=lambda *_: Response(404, b"404 page not found\n", {"Content-Type": "text/plain"}))
     assert result.code == 0 and result.text.count("which neither your document nor the server has") == 2, result.text
+    assert "a route which the server lacks" in result.text.splitlines()[-1]
     assert {each.headers["X-Account-ID"] for each in result.all if is_for("POST /projects", each)} == {"457"}
 
 

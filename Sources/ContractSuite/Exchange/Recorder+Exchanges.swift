@@ -99,6 +99,11 @@ extension Recorder {
     /// Why the request must not be sent, or nil if it may.
     func whyWithheld(_ request: TransportRequest) -> String? {
         let operationID = operationID(of: request) ?? ""
+        // On a server without local executors, a `JobFixture` has 0 for the ID of its own.
+        let lacksExecutor = state.withLock { $0.routes.contains("registerLocalExecutor") }
+        if lacksExecutor, RowID.named(by: request).contains(RowID(collection: "executors", id: 0)) {
+            return SkipReason.missingRoute
+        }
         return state.withLock { $0.withheld[operationID] }
     }
 

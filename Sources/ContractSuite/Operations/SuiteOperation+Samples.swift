@@ -29,9 +29,10 @@ extension SuiteOperation {
         let usual = known ?? TestContext.deadAddress
         if builtIn?.parameters.contains(where: { $0.name == name && $0.isRequired }) == true { return usual }
         let generic = [usual, "1", "false", date, day, "00000000-0000-4000-8000-000000000000", "sample"]
-        var candidates = definitions.flatMap { $0.suggestedValues(withExamples: method == "GET") } + generic
-        // An example or a number could name one of the user's rows or accounts, which a write must not.
-        if method != "GET" { candidates = [unknown] + candidates.filter { Double($0) == nil } }
+        // A number or a value of the document, such as `all`, could aim a write at the user's rows or account.
+        let candidates =
+            method == "GET"
+            ? definitions.flatMap(\.suggestedValues) + generic : [unknown] + generic.filter { Int($0) == nil }
         return candidates.first { value in definitions.allSatisfy { $0.accepts(queryValue: value) } }
             ?? candidates.first(where: definitions[0].accepts) ?? usual
     }

@@ -71,7 +71,7 @@ package struct Suite: Sendable {
             report.isWhole = isWhole
             report.outage = report.outage ?? availability.outage(of: operations, given: routes)
             if report.outage == nil { report.noteWhatIsGone() }
-            report.verdictRemarks = aftermath
+            report.verdictRemarks = aftermath + report.verdictRemarks
             if !report.isInterrupted, let reason = RunScenario.whyUnchecked(in: report) {
                 report.verdictRemarks.append("not checked: whether jobs run (\(reason))")
             }

@@ -27,6 +27,9 @@ enum UntriedParts {
         for line in lines { recorder.change { $0.addUnchecked(partOfDocument: line) } }
         guard !operations.omitted.isEmpty else { return }
         recorder.change {
+            if !absent.isEmpty {
+                $0.verdictRemarks.append("not checked: all that needs a route which the server lacks")
+            }
             $0.notes.append(
                 "your document lacks \(operations.omitted.count) of the built-in operations; where a scenario used "
                     + "one, the built-in document judged the response")
@@ -40,7 +43,7 @@ enum UntriedParts {
         }
         let isPartlyWithheld = recorder.state.withLock { $0.guarded.withheldWrites.contains(operation.id) }
         return "never succeeded"
-            + (isPartlyWithheld ? "; other IDs than \(RowID.unknown) were withheld, and need --may-harm" : "")
+            + (isPartlyWithheld ? "; other IDs than \(RowID.unknown) need --may-harm and the suite's own account" : "")
     }
 }
 

@@ -129,9 +129,6 @@ struct SampleRows: Sendable {
     }
 
     func send(_ request: Request) async throws -> RawResponse {
-        if localExecutor.id == 0, request.path.split(separator: "/").contains("0") {
-            throw test.skipped(because: SkipReason.missingRoute)
-        }
         let isList = ["createJobs", "reportLocalExecutions"].contains(request.operationID)
         let body: JSON? = request.fields.map { isList ? [.object($0)] : .object($0) }
         let admin = request.path.hasPrefix("/accounts") ? test.callers.admin.map(RawCaller.client) : nil

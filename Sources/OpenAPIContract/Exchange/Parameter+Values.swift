@@ -7,9 +7,9 @@ extension Parameter {
             .isEmpty
     }
 
-    /// The allowed values and limits that the document names, after its examples and defaults. They need not be valid.
-    package func suggestedValues(withExamples: Bool) -> [String] {
-        var values = withExamples ? examples : []
+    /// The examples, defaults, allowed values and limits that the document names. They need not be valid.
+    package var suggestedValues: [String] {
+        var values = examples
         let nodes = schema?.nodes ?? []
         var pending = schema.map { [$0.index] } ?? []
         var seen: Set<Int> = []
@@ -17,8 +17,7 @@ extension Parameter {
             guard seen.insert(index).inserted else { continue }
             let rules = nodes[index].rules
             pending += rules.applicators.flatMap(\.describingSchemas) + [rules.array?.items].compactMap(\.self)
-            if withExamples { values += rules.examples }
-            values += (rules.allowedValues ?? []) + [rules.constant].compactMap(\.self)
+            values += rules.examples + (rules.allowedValues ?? []) + [rules.constant].compactMap(\.self)
             for rule in rules.numbers {
                 switch rule {
                 case .minimum(let limit, _, _), .maximum(let limit, _, _), .multipleOf(let limit, _):
