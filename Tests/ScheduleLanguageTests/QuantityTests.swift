@@ -15,7 +15,8 @@ import Testing
         arguments: [
             "Send up to 10 emails", "Process up to 100 jobs", "Scale up to 10 workers", "Send between 5 and 10 emails",
             "Poll through 4 queues", "Send up to ten emails", "Send up to 2000 emails", "Retry up to 10 failed jobs",
-            "Send up to 1 email", "Scale from 2 to 8 workers", "Send the digest to up to 10 customers",
+            "Send up to 1 email", "Invite up to 7 staff", "Publish up to 6 high-priority posts",
+            "Scale from 2 to 8 workers", "Send the digest to up to 10 customers",
         ], [("every hour", "0 * * * *"), ("every 5 minutes", "*/5 * * * *"), ("every day at 8am", "0 8 * * *")])
     func aQuantityStaysInTheSubject(task: String, schedule: (words: String, cron: String)) throws {
         let job = try job("Please \(task.lowercased()) \(schedule.words).")
@@ -33,6 +34,7 @@ import Testing
         ("Please send up to 10 emails every hour until 5.", "0 * * * *", true),
         ("Please run between 9 and 5 backups every hour.", "0 9-17 * * *", false),
         ("Remind me every hour until 5 stretches", "0 * * * *", true),
+        ("Remind me between 8 and 20 meds every hour.", "0 8-20 * * *", false),
         ("Remind me every day at 8 vitamins", "0 8 * * *", false),
     ])
     func aBareHourStaysATime(prompt: String, cron: String, ends: Bool) throws {

@@ -18,10 +18,11 @@ struct Quantities {
             numbers == numbers.sorted()
         else { return false }
         let isLimit = reader.after(range.lowerBound, "up to") != nil
-        // Straight after the schedule, the noun can be the whole task: "every hour until 5 stretches".
+        // After the schedule or "remind me", the noun can be the whole task: "every hour until 5 stretches".
         guard followsTask(range.lowerBound) else { return isLimit && isCounted(range.upperBound) }
+        // After a verb, "up to" limits any noun: "up to 1 email", "up to 7 staff".
+        if isLimit { return isOfTask(range.upperBound) && canBeCounted(range.upperBound) }
         let words = (range.upperBound..<range.upperBound + 3).prefix(while: isOfTask)
-        if isLimit, numbers == [1] { return !words.isEmpty }
         return words.prefix(reader.mentions("until", in: range) ? 1 : 3).contains(where: isCounted)
     }
 
@@ -36,7 +37,7 @@ struct Quantities {
 
     private func followsTask(_ index: Int) -> Bool {
         reader.isWord(index - 1) && reader.word(index - 1) != "please" && !isOfSchedule(index - 1)
-            && (0..<index).contains(where: isOfTask)
+            && reader.word(index - 2) != "remind" && (0..<index).contains(where: isOfTask)
     }
 
     private func isOfSchedule(_ index: Int) -> Bool { fragments.contains { !$0.isWeak && $0.range.contains(index) } }
@@ -46,7 +47,11 @@ struct Quantities {
     }
 
     private func isCounted(_ index: Int) -> Bool {
-        isOfTask(index) && reader.isPlural(index) && reader.word(index + 1) != "time"
+        isOfTask(index) && reader.isPlural(index) && canBeCounted(index)
+    }
+
+    private func canBeCounted(_ index: Int) -> Bool {
+        reader.word(index + 1) != "time"
             && !reader.isWord(index, "always sometimes perhaps afterwards tops cheers pls folks guys")
     }
 }

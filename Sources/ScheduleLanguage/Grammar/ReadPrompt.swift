@@ -23,15 +23,13 @@ final class ReadPrompt {
         var tokens = Tokenizer.tokens(of: text)
         self.numbers = numbers
         notes = numbers.map { "\(tokens[$0].text) is assumed to be a number" }
-        func parse(hiding positions: [Int]) -> (reader: Reader, fragments: [Fragment]) {
-            for index in positions { (tokens[index].kind, tokens[index].text) = (.opaque, "#") }
-            let reader = Reader(tokens: tokens, ownZones: ownZones)
-            return (reader, Parser.fragments(reader))
-        }
-        let first = parse(hiding: numbers)
-        let quantities = Quantities(reader: first.reader, fragments: first.fragments).positions
-        let found: [Fragment]
-        (written, found) = quantities.isEmpty ? first : parse(hiding: quantities)
+        for index in numbers { (tokens[index].kind, tokens[index].text) = (.opaque, "#") }
+        let first = Reader(tokens: tokens, ownZones: ownZones)
+        let guessed = Parser.fragments(first)
+        let quantities = Quantities(reader: first, fragments: guessed).positions
+        for index in quantities { tokens[index].kind = .opaque }
+        written = quantities.isEmpty ? first : Reader(tokens: tokens, ownZones: ownZones)
+        let found = quantities.isEmpty ? guessed : Parser.fragments(written)
         let task = TaskPhrases(reader: written, fragments: found, today: today)
         for index in task.ranges.joined() { (tokens[index].kind, tokens[index].text) = (.opaque, "") }
         reader = task.ranges.isEmpty ? written : Reader(tokens: tokens, ownZones: ownZones)
