@@ -54,7 +54,7 @@ struct Firing<Source: JobSource> {
             try finish(run, .failure)
             return false
         }
-        if !engine.faults.isEmpty, try applyFault(&run) { return false }
+        if !engine.faults.isEmpty || engine.setUps.awaits(.run), try applyFault(&run) { return false }
         guard try source.begins(run) else { return false }
         engine.progress.fired += 1
         return true

@@ -36,6 +36,10 @@ package struct SetUpLedger: Sendable {
 
     package mutating func take() -> [UnusedSetUp] { exchange(&unused, with: []) }
 
+    func awaits(_ occasion: UnusedSetUp.Occasion) -> Bool {
+        unused.contains { $0.occasion == occasion && $0.end == nil }
+    }
+
     mutating func noteMatch(of fault: String) {
         changeCurrent { if $0.subject == .fault(fault) { $0.skipped += 1 } }
     }
@@ -68,7 +72,7 @@ extension Engine {
     package func note(
         _ occasion: UnusedSetUp.Occasion, _ text: @autoclosure () -> String, _ properties: FaultSubject = [:]
     ) {
-        guard setUps.unused.contains(where: { $0.occasion == occasion && $0.end == nil }) else { return }
+        guard setUps.awaits(occasion) else { return }
         let (text, now) = (text(), clock.now)
         faults.ledger.changeCurrent { if $0.occasion == occasion { $0.see(text, properties, at: now) } }
     }

@@ -96,7 +96,7 @@ extension UnusedSetUp {
         }
     }
 
-    private var rivalry: String { rivals.texts.isEmpty ? "" : "; the fault \(Self.list(rivals)) applied meanwhile" }
+    private var rivalry: String { rivals.texts.isEmpty ? "" : "; other faults that applied: \(Self.list(rivals))" }
 
     private var whyUnsuitable: String {
         let effect = FaultEntry.named(setting.plainText("fault")).map { ". Its own effect: \($0.sees)" }
