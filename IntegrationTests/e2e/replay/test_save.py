@@ -279,6 +279,7 @@ def test_a_sinks_copies_of_one_instant_replay(scheduler0_mock, save, cli, tmp_pa
     for _ in range(2):
         scheduler0_mock.call("POST", "jobs", {"spec": "0 0 * * * *", "startDate": "2026-01-01T01:00:00Z"})
     scheduler0_mock.fault(fault)
+    scheduler0_mock.sink("quickstart").answer(401 if fault == "wrong-secret" else 200)
     scheduler0_mock.advance(days=2)
     received = scheduler0_mock.call("PUT", "sinks/quickstart", {"answers": []})["received"]
     assert [json.loads(each["body"])["job"]["id"] for each in received] == [1, 2] * 50

@@ -4,6 +4,7 @@ import MockCore
 /// Sends the copies of a webhook that a fault adds. It lives inside the world's actor.
 final class ExtraWebhooks {
     private let clock: WallClock
+    let order = CopyOrder()
 
     init(clock: WallClock) { self.clock = clock }
 
@@ -12,9 +13,11 @@ final class ExtraWebhooks {
         -> Delivered
     {
         let generation = world.turn.world.generation
+        if delivery.copies != nil { await order.awaitTurn(delivery.id, in: world) }
         if delivery.copies == .overlapping { return await overlap(delivery, sinkResponse, through: world) }
         if delivery.copies == .forged {
             for secret in ["not-the-secret", nil] {
+                if secret == nil { await order.awaitNextTurn(delivery.id, in: world) }
                 let forgery = delivery.setting(Delivery.secretHeader, to: secret)
                 let forged = await sendCopy(of: forgery, through: world)
                 if world.turn.hasDropped(delivery, since: generation) { return forged }

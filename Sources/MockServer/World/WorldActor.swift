@@ -21,7 +21,6 @@ actor WorldActor {
     private let extraWebhooks: ExtraWebhooks
     private let earlyWebhooks = EarlyWebhooks()
     private var deliveries = DeliveryQueue()
-    private var lastWithCopies: Task<Void, Never>?
     private var alarm = Alarm()
     private var numbers: DeliveryNumbers
     private let chosenLane = Mutex<LongWork?>(nil)
@@ -245,17 +244,15 @@ actor WorldActor {
             let delivery = prepared(next)
             let start = clock.uptime
             let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
-            // A sink gets the copies of one instant in a fixed order, so that a recording replays.
-            let isOrdered = delivery.copies != nil && sinkResponse?.takesRealTime == false
-            let task = Task { [earlier = isOrdered ? lastWithCopies : nil] in
-                await earlier?.value
+            extraWebhooks.order.reserve(for: delivery, sinkResponse)
+            let task = Task {
+                defer { extraWebhooks.order.leave(delivery.id) }
                 if let early = earlyWebhooks.takeUnlogged(for: delivery) {
                     return settle(early.row, await early.outcome.value, since: start)
                 }
                 let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
                 settle(delivery, delivered, since: start)
             }
-            if isOrdered { lastWithCopies = task }
             deliveries.started(delivery, task)
         }
     }
