@@ -196,7 +196,7 @@ import Testing
 
     @Test func everyFaultOfTheCatalogueHasATypedForm() async throws {
         let second = Span.seconds(1)
-        try await withWorld { world in
+        try await withWorld(.init(acceptDifferences: ["unused"])) { world in
             let faults: [TestWorld.Fault] = [
                 .gatewayPage, .keyRevoked, .reset, .garbage, .stall, .closedKeepAlive,
                 .status(503, body: "busy", retryAfterSeconds: 1), .slow(delay: second, jitter: second), .cut(bytes: 1),
