@@ -42,6 +42,15 @@ class ProgramHook(BuildHookInterface):  # type: ignore[type-arg]  # Its paramete
         build_data["shared_scripts"] = {str(file): file.name for file in (program, library) if file}
         licences = f"scheduler0_mock-{self.metadata.version}.dist-info/licenses"
         build_data["force_include"][str(notices)] = f"{licences}/NOTICES"
+        if version == "editable":
+            link_package(Path(self.root, ".editable"))
+
+
+def link_package(folder: Path) -> None:
+    """Makes the folder that an editable install puts on `sys.path`. With `python` there, our `tests` hide a user's."""
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    (folder / "scheduler0_mock").symlink_to("../python/scheduler0_mock")
 
 
 def compile_program(root: Path, is_editable: bool) -> Path:
