@@ -1,33 +1,45 @@
 extension TestWorld {
     /// How a world is set up. What is nil comes from `exec` or a variable, or else has its default.
     public struct Options: Sendable {
+        /// The data that the world begins with; by default the quickstart seed, with project 123 and executor 456.
         public var seed: Seed?
-        /// Where the clock starts; by default 2026-01-01T00:00:00Z.
+        /// Where the clock starts; by default 2026-01-01T00:00:00Z. A real clock ignores it.
         public var now: Timestamp?
+        /// The default is `.frozen`, the only mode in which `advance` works.
         public var clock: ClockMode?
+        /// The default is `.documented`.
         public var profile: Profile?
-        /// The quirks that are switched on or off whatever the profile, by name.
+        /// The quirks that are switched on or off whatever the profile, by their names in
+        /// `scheduler0-mock differences`.
         public var quirks: [String: Bool]
+        /// The default is `.v1_2`.
         public var apiLevel: APILevel?
+        /// The default is `.live`.
         public var deliveries: Deliveries?
-        /// The runs that an account has each month.
+        /// The runs that an account has each month; by default 1,000.
         public var executionQuota: Limit<Int>?
-        /// How long a handler may take, in real time.
+        /// How long a handler may take, in real time; by default 30 s. A limit can be at most a day.
         public var webhookTimeout: Limit<Span>?
-        /// How long a local executor counts as alive after a pull. Set it after `init`.
+        /// How long a local executor counts as alive after a pull, on the world's clock; by default 5 minutes. Set it
+        /// after `init`.
         public var leaseTTL: Span?
         /// The configuration of the Flask-APScheduler API. Set it after `init`.
         public var flask = FlaskOptions()
+        /// The faults that are on from the start, and again after ``TestWorld/reset()``.
         public var faults: [Fault]
         /// Fails a test that violates the OpenAPI document or meets a difference from the real server.
+        ///
+        /// It is off by default.
         public var strict: Bool?
         /// The names of the differences that strict mode allows.
         public var acceptDifferences: [String]
-        /// A variant of the sweep that the test always runs under.
+        /// A variant of the sweep that the test always runs under, such as `response-lost:createJobs`.
         public var variant: String?
-        /// The causes that a sweep accepts in this test.
+        /// The causes that a sweep accepts in this test, such as `webhook-twice`.
         public var accept: [String]
 
+        /// An option that is nil comes from `exec`, a variable or the seed. By default, the world has project 123 and
+        /// executor 456, and is frozen at 2026-01-01T00:00:00Z.
         public init(
             seed: Seed? = nil, now: Timestamp? = nil, clock: ClockMode? = nil, profile: Profile? = nil,
             quirks: [String: Bool] = [:], apiLevel: APILevel? = nil, deliveries: Deliveries? = nil,
@@ -57,9 +69,11 @@ extension TestWorld {
         public var prefix: String?
         /// An IANA name; by default UTC.
         public var timezone: String?
-        /// The `USER:PASSWORD` that requests must send.
+        /// The `USER:PASSWORD` that requests must send. By default they need none.
         public var auth: String?
         /// An object such as `["misfireGraceTime": 3600, "maxInstances": 3, "coalesce": false]`.
+        ///
+        /// By default, `misfireGraceTime` is 1 second, `maxInstances` is 1 and `coalesce` is true.
         public var jobDefaults: JSON?
         /// The job stores besides `default`.
         public var jobStores: [String]?
@@ -67,15 +81,19 @@ extension TestWorld {
         public var executors: [String]?
     }
 
+    /// The data that a world begins with.
     public enum Seed: Sendable {
-        /// The path of a JSON or YAML seed file.
+        /// The path of a JSON or YAML seed file. A relative path starts at the working directory.
         case file(String)
+        /// The contents of a seed file, such as `["extends": "full"]`.
         case document(JSON)
     }
 
     /// Whose behaviour the mock follows where the API documentation and the real server disagree.
     public struct Profile: RawRepresentable, Hashable, Sendable {
+        /// Follows the API documentation, and reports where the real server would differ.
         public static let documented = Profile(rawValue: "documented")
+        /// Imitates the real server's quirks, except for a few that only warn.
         public static let server = Profile(rawValue: "server")
 
         public let rawValue: String
@@ -83,16 +101,23 @@ extension TestWorld {
         public init(rawValue: String) { self.rawValue = rawValue }
     }
 
+    /// A `frozen` clock moves only when the test moves it. A `ticking` one runs at normal speed from ``Options/now``,
+    /// and a `real` one shows the system's time.
     public enum ClockMode: String, Sendable { case frozen, ticking, real }
 
     // swift-format-ignore: AlwaysUseLowerCamelCase
+    /// Selects the responses of the few endpoints on which the official SDKs disagree.
     public enum APILevel: String, Sendable {
+        /// Suits the Python SDK 1.0.0 and the Go SDK 1.4.
         case v1_0 = "1.0"
+        /// Suits the Python SDK 1.2.0, the Go SDK 2 and the Node SDK 1.2.
         case v1_2 = "1.2"
     }
 
+    /// With `live`, webhooks are sent. With `simulated`, none is sent and the attempts succeed.
     public enum Deliveries: String, Sendable { case live, simulated }
 
+    /// The value of ``Options/executionQuota`` or ``Options/webhookTimeout``.
     public enum Limit<Value: Sendable>: Sendable {
         case atMost(Value)
         case unlimited

@@ -10,6 +10,7 @@ extension TestWorld {
 
     /// One call of a Flask-APScheduler job's function.
     public struct FunctionCall: Decodable, Hashable, Sendable {
+        /// The time on the world's clock.
         public let at: Timestamp
         /// A reference such as `tasks:tea`.
         public let function: String
@@ -26,8 +27,8 @@ extension TestWorld {
 
     /// Sets what a function of Flask-APScheduler jobs does, such as `tasks:tea`.
     ///
-    /// - Parameter message: The message of the exception that it raises.
-    /// - Parameter delay: How long a call takes on the world's clock.
+    /// - Parameter message: The message of the exception. Only `.raises` takes one.
+    /// - Parameter delay: How long a call takes on the world's clock; by default no time.
     public func function(
         _ name: String, result: FunctionResult = .success, message: String? = nil, delay: Span? = nil
     ) async throws {

@@ -21,6 +21,7 @@ public struct TestWorld: Sendable {
 
     /// The base URL for an SDK, without `/api/v1`.
     public var baseURL: String { control.baseURL }
+    /// The credentials for a client that you create yourself with ``baseURL``.
     public let login: Login
     /// A client for the test's own requests. A sweep injects no faults into them.
     public let api: Scheduler0
@@ -47,6 +48,8 @@ public struct TestWorld: Sendable {
     }
 
     /// A client for the application under test, logged in with the seed's first credential or else as the operator.
+    ///
+    /// It has the SDK's defaults: a timeout of 60 s, and no retry policy.
     public func client() -> Scheduler0 { applicationClient }
 
     /// The same client with another transport, such as the one that the application uses in production.
@@ -75,18 +78,20 @@ public struct TestWorld: Sendable {
         return now
     }
 
-    /// Sets the clock. An overdue job then runs once; use ``advance(to:)`` to get every run.
+    /// Stops the clock at `date`. An overdue job then runs once; use ``advance(to:)`` to get every run.
     public func freeze(at date: Timestamp) async throws {
         try await call("PUT", "clock", ["mode": "frozen", "now": .string(date.text)])
     }
 
     /// Moves the clock, runs every job that becomes due, and returns when all webhooks have completed.
+    ///
+    /// It throws if the clock is not frozen.
     @discardableResult
     public func advance(by span: Span) async throws -> Advance {
         try await control.read("POST", "clock/advance", ["by": .duration(span)])
     }
 
-    /// Like ``advance(by:)``, up to a date.
+    /// Like ``advance(by:)``, up to a date. It throws if the date is before the world's time.
     @discardableResult
     public func advance(to date: Timestamp) async throws -> Advance {
         try await control.read("POST", "clock/advance", ["to": .string(date.text)])
@@ -108,6 +113,8 @@ public struct TestWorld: Sendable {
     }
 
     /// Runs a job now, without changing its schedule.
+    ///
+    /// A failed run is not retried. The call throws for a job of a local executor, or if the quota is used up.
     @discardableResult
     public func run(_ job: JobID) async throws -> Run {
         try await control.read("POST", "jobs/\(PercentEncoding.segment(job.description))/run")
@@ -131,7 +138,7 @@ public struct TestWorld: Sendable {
     /// What clients sent to the API, oldest first.
     public func requests() async throws -> [Request] { try await control.list("requests") }
 
-    /// The webhooks that were sent, oldest first.
+    /// The attempts to deliver a webhook, oldest first, including those that a fault kept from being sent.
     public func deliveries() async throws -> [Delivery] { try await control.list("deliveries") }
 
     /// Where the real server would have behaved differently so far.

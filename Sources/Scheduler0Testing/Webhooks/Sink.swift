@@ -12,6 +12,8 @@ extension TestWorld {
         public func received() async throws -> [Received] { try await control.list("received", at: path) }
 
         /// Waits in real time until `count` requests have arrived, and returns all that have.
+        ///
+        /// Earlier requests count too. It does not move the clock, and throws if `limit` passes first.
         public func wait(for count: Int, within limit: Span = .seconds(5)) async throws -> [Received] {
             do {
                 _ = try await control.send("GET", "\(path)?limit=1&atLeast=\(count)&within=\(limit.iso8601)")
@@ -21,7 +23,7 @@ extension TestWorld {
             return try await received()
         }
 
-        /// Sets the statuses of the next responses. The last one repeats.
+        /// Sets the statuses of the next responses. The last one repeats. By default a sink responds with 200.
         public func respond(with statuses: Int...) async throws {
             _ = try await control.call("PUT", path, ["answers": .array(statuses.map { ["status": .number($0)] })])
         }

@@ -4,16 +4,20 @@ extension TestWorld {
         public let job: Job
         /// When the job ran before; nil at its first run. With the job's ID, it identifies a repeated webhook.
         public let lastExecutionDateTime: Timestamp?
+        /// The result of the previous run: `success`, `failed`, or `scheduled` if there was none. The real server
+        /// changes it between the attempts of one run.
         public let lastExecutionStatus: String
         let request: WebhookRequest
 
         public var method: String { request.method }
         /// The path and the query.
         public var target: String { request.target }
+        /// The JSON of the whole request, which has the other jobs too if it is aggregated.
         public var body: [UInt8] { request.body }
+        /// The header `X-Webhook-Secret`; nil if it is missing or empty.
         public var secret: String? { header("X-Webhook-Secret") }
 
-        /// The first header `name`, compared without case.
+        /// Returns the value of the first header with this name, ignoring case; nil if it is missing or empty.
         public func header(_ name: String) -> String? { request.header(name).flatMap { $0.isEmpty ? nil : $0 } }
 
         /// A request has several runs if its executor aggregates payloads.
@@ -29,7 +33,7 @@ extension TestWorld {
 
     /// What a handler throws to refuse a webhook on purpose, such as one with a wrong secret.
     public struct Rejection: Error {
-        /// From 400 to 599.
+        /// The response's status, from 400 to 599. Any other value counts as an error of the handler, and gives 500.
         public let status: Int
 
         public init(status: Int) { self.status = status }
