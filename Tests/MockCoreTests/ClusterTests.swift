@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Checks the cluster faults. Read in source: server-behaviour 2.6, 11.2, 14 rows 1 to 3.
+/// Checks the cluster faults. Read in source: server-behaviour 2.6, 11.2.
 @Suite struct ClusterTests {
     private let test: TestWorld
 

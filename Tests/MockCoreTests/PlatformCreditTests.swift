@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Read in source: server-behaviour 9.7, 10.1 and 14, rows 9 and 45.
+/// Read in source: server-behaviour 9.7, 10.1 and 14, row 45.
 @Suite struct PlatformCreditTests {
     private let test: TestWorld
 

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Checks that a batch of jobs is created atomically. Read in source: server-behaviour 4.4, 14 (rows 18, 19).
+/// Checks that a batch of jobs is created atomically. Read in source: server-behaviour 4.4.
 enum BatchScenario {
     static let scenario = Scenario("batches", "many jobs at once: all or none") { test async throws(Stop) in
         let client = test.client

@@ -3,8 +3,8 @@ import WireJSON
 
 /// A fault that rejects a request after authentication and before its handler: an expired key or an unavailable node.
 ///
-/// Read in source: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 1 to 3,
-/// 37, 48.
+/// Read in source: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 37, 38
+/// and 48.
 enum AdmissionFault: RequestFaultEffect, Hashable {
     /// The credential has expired between two requests.
     case keyRevoked

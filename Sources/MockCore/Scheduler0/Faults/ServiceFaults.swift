@@ -37,7 +37,7 @@ extension Request {
     }
 }
 
-/// What can go wrong with an async task. Read in source: server-behaviour 14, rows 20, 40, 41.
+/// What can go wrong with an async task. Read in source: server-behaviour 5; 14, rows 40 and 41.
 enum TaskFault: FaultEffect {
     static let conditions: [FaultCondition] = [.task]
 
