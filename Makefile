@@ -42,7 +42,8 @@ SLOW_SUITES   := test-swift-release test-sweep test-python-oldest test-page test
 EXTRA_SUITES  := $(SLOW_SUITES) $(CI_SUITES)
 ALL_SUITES    := $(SUITES) $(EXTRA_SUITES) test-swift test-e2e
 # The black-box files of `make test`.
-SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/manual/test_docs.py
+SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/releases/test_released_recordings.py \
+	IntegrationTests/e2e/manual/test_docs.py
 E2E_FILES     := $(filter-out $(SAMPLE_FILES),$(sort $(wildcard IntegrationTests/e2e/*/test_*.py)))
 # The Python environments that are made during the builds.
 ENVIRONMENTS  := $(filter-out bench python-3.9,$(basename $(notdir $(wildcard .ci/requirements/*.txt))))
@@ -201,7 +202,7 @@ test-json-schema:
 
 # The samples of the README and the guides, and the files of earlier releases.
 test-samples:
-	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' $(SAMPLE_FILES)
+	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra and not slow' $(SAMPLE_FILES)
 
 # The other black-box tests.
 test-e2e:

@@ -2,7 +2,7 @@
 
 import pytest
 from support.public_names import LISTERS
-from support.record_release import RELEASES
+from support.released_files import RELEASES
 
 ROOT = RELEASES.parents[1]
 

@@ -11,7 +11,7 @@ import requests
 from support.checkout import ROOT
 from support.client_packages import succeed, write_go_module
 from support.receivers import receiver
-from support.record_release import RELEASES
+from support.released_files import RELEASES
 from support.swift_programs import SWIFT_TESTING, build_tests
 
 from scheduler0_mock import Server

@@ -4,7 +4,6 @@ import contextlib
 import functools
 import gzip
 import json
-import re
 import resource
 import sqlite3
 import subprocess
@@ -13,7 +12,8 @@ import pytest
 import requests
 from support.combined_prompts import read_table, schedules, table_text
 from support.login import LOGIN
-from support.record_release import RELEASES, call, next_two_days
+from support.record_release import call, next_two_days
+from support.released_files import RELEASES
 
 from scheduler0_mock import Server
 
@@ -193,27 +193,6 @@ def test_a_released_baseline_still_accepts_its_findings(cli):
     assert cli(*check, "--baseline", RELEASES / "8d9993b/baseline.json").returncode == 0
 
 
-@each_file("recordings/*.json")
-def test_a_released_recording_replays(cli, file):
-    count = len(json.loads(file.read_text())["steps"])
-    result = cli("replay", file)
-    assert result.returncode == 0, result.stdout + result.stderr
-    assert f"Replayed {count} of {count} steps" in result.stdout
-
-
-@each_file("recordings/restart.json")
-def test_the_revision_of_recordings_has_risen(scheduler0_mock, file):
-    """A recording of the current revision is replayed without excuses."""
-    released, current = json.loads(file.read_text())["revision"], scheduler0_mock.call("GET", "recording")["revision"]
-    assert released < current
-
-
-@pytest.mark.parametrize("name, has_prompts", [("test_hours-1-2", True), ("test_manual_runs-server", False)])
-def test_replay_says_that_it_has_not_compared_older_prompts(cli, name, has_prompts):
-    (file,) = RELEASES.glob(f"46fdd14/recordings/{name}-*")
-    assert re.findall(r"Not compared: (\d+) prompts", cli("replay", file).stdout) == ["16"] * has_prompts
-
-
 @each_file("prompts.tsv")
 def test_a_prompt_keeps_its_released_schedule_unless_it_is_a_listed_correction(program, file):
     released, corrections = read_table(file), read_table(RELEASES / "prompt-corrections.tsv")
@@ -252,12 +231,3 @@ def test_a_released_json_report_keeps_every_field(cli, tmp_path, file):
 def test_the_version_was_raised_after_the_release(cli, release):
     released, current = (release / "version.txt").read_text(), cli("--version").stdout
     assert list(map(int, current.split("."))) > list(map(int, released.split(".")))
-
-
-@each_file("recordings/test_unused_fields_and_prompts-*.json")
-@pytest.mark.parametrize("position", [0, -1], ids=["ordinary", "urgent"])
-def test_a_correction_excuses_no_other_change(cli, tmp_path, file, position):
-    text = file.read_text()
-    year = list(re.finditer(r'send_at\\?": ?\\?"(2026)', text))[position]
-    (tmp_path / "changed.json").write_text(text[: year.start(1)] + "1999" + text[year.end(1) :])
-    assert cli("replay", tmp_path / "changed.json").returncode == 1

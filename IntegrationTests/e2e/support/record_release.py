@@ -14,13 +14,11 @@ from pathlib import Path
 import requests
 
 from scheduler0_mock import Server
-from support.checkout import ROOT
 from support.combined_prompts import combined_prompts, schedules, table_text
 from support.login import LOGIN
 from support.public_names import LISTERS, output
 from support.record_runs import record_runs
-
-RELEASES = ROOT / "Fixtures/releases"
+from support.released_files import RELEASES, remove_repeats
 
 
 def call(url, method, path, body=None, headers=LOGIN):
@@ -117,6 +115,7 @@ def record_configured(program, target):
             call(server.url, "GET", "/scheduler/jobs")
             recording = requests.get(f"{server.url}/__admin/recording", timeout=60)
             (target / "recordings/restart.json").write_bytes(recording.content)
+            (target / "revision.txt").write_text(f"{recording.json()['revision']}\n")
 
 
 def main(name, checkout):
@@ -129,10 +128,12 @@ def main(name, checkout):
     record_runs(checkout, target)
     record_configured(program, target)
     (target / "prompts.tsv").write_text(table_text(schedules(program, combined_prompts())))
+    remove_repeats(target)
     for kind, lister in LISTERS.items():
         listed = {line for file in RELEASES.glob(f"*/{kind}.txt") for line in file.read_text().splitlines()}
-        with (target / f"{kind}.txt").open("a") as file:
-            file.writelines(f"{line}\n" for line in sorted(lister(checkout) - listed))
+        if added := lister(checkout) - listed:
+            with (target / f"{kind}.txt").open("a") as file:
+                file.writelines(f"{line}\n" for line in sorted(added))
 
 
 if __name__ == "__main__":
