@@ -68,6 +68,13 @@ def test_the_readmes_check_of_an_sdk_passes(pytester):
     pytester.runpytest_subprocess("--scheduler0-mock-strict").assert_outcomes(passed=1)
 
 
+@pytest.mark.parametrize("call", ["create_job_from_prompt(", "restore("])
+def test_the_python_guides_sample_of_a_call_passes(pytester, call):
+    (sample,) = [block for block in blocks("docs/python.md", "python") if call in block]
+    pytester.makepyfile(sample)
+    pytester.runpytest_subprocess("--scheduler0-mock-fail-on-unused").assert_outcomes(passed=1)
+
+
 def test_the_manual_names_every_subcommand_and_option(cli):
     manual = "".join(page.read_text() for page in (ROOT / "docs").glob("*.md"))
     commands = [json.loads(cli("--experimental-dump-help").stdout)["command"]]
