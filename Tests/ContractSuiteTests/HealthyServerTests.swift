@@ -90,7 +90,8 @@ struct HealthyServerTests {
 
     /// Baselines name checks by their titles.
     private static func expectEveryReleasedTitleToHaveASuccessor(in report: Report) throws {
-        let titles = try ["48bf352", "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14"].flatMap { release in
+        let releases = ["48bf352", "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "cceba55"]
+        let titles = try releases.flatMap { release in
             let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
                 "../../../Fixtures/releases/\(release)/contract-checks.txt")
             return try String(contentsOf: file.standardized, encoding: .utf8).split(separator: "\n").map(String.init)
