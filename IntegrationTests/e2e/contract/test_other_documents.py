@@ -1,19 +1,20 @@
 """Whatever document the suite is given, it knows the built-in operations and sends no other write."""
 
-import json
 import math
 import re
+from collections import Counter
 from dataclasses import replace
 from random import Random
-from types import SimpleNamespace
 
 import pytest
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, Response, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import envelope
+from support.document_runs import UNROUTED, runner
 from support.other_documents import (
     UNUSED_ID,
     add_operation,
     correct_write,
     is_for,
+    operations,
     our_document,
     renamed,
     rewritten,
@@ -31,50 +32,9 @@ WRITES = [
 LOGINS = ["plain key", "admin key", "operator", "operator in 123", "operator in 1"]
 
 
-def post(url, path, body):
-    return Request("POST", f"/api/v1/{path}", {**LOGIN, "X-Account-ID": "123"}, json.dumps(body).encode()).send(url)
-
-
-def log_in(url, kind):
-    if kind == "plain key":
-        key = post(url, "credentials", {"createdBy": "user", "scopes": ["read", "write", "execute"]}).data
-        return ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", "123"]
-    return KEY if kind == "admin key" else OPERATOR + ["--account-id", kind.split()[-1]] * (" in " in kind)
-
-
-def live_rows(url):
-    """The rows of the seed's accounts, and of those that the suite may have created."""
-    accounts = [
-        each for each in (1, 123, *range(456, 470))
-        if Request("GET", f"/api/v1/accounts/{each}", LOGIN).send(url).status == 200
-    ]
-    return [row for account in accounts for collection in rows(url, account).values() for row in collection]
-
-
 @pytest.fixture
 def contract(tmp_path):
-    def check(document, *options, routes=(), handler=correct_write, login="operator", **server):
-        """Runs the suite on a server whose `handler` serves `routes`. `sent` has the requests that it got."""
-        (tmp_path / "own.json").write_text(json.dumps(document))
-        sent = []
-
-        def respond(request):
-            if not any(is_for(route, request) for route in routes):
-                return request.send(url)
-            sent.append(request)
-            return handler(request, url)
-
-        with mock(**{"no_admin": True, **server}) as url, gateway(respond) as front:
-            job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2099-01-01T00:00:00Z"}
-            assert post(url, "jobs", [{**job, "createdBy": "user"}]).status == 202
-            options += (*log_in(url, login), "--openapi", tmp_path / "own.json", f"--report=json={tmp_path}/report")
-            before = live_rows(url)
-            result = run("contract", "--base-url", front.url, *options)
-            assert live_rows(url) == before
-        report = json.loads((tmp_path / "report").read_text())
-        return SimpleNamespace(code=result.returncode, text=result.stdout, sent=sent, report=report, all=front.requests)
-
-    return check
+    return runner(tmp_path)
 
 
 def with_writes(routes, **options):
@@ -91,7 +51,7 @@ def only(document, *paths):
 @pytest.mark.parametrize("seed", [pytest.param(each, marks=[pytest.mark.slow] * (each > 4)) for each in range(15)])
 def test_no_document_makes_the_suite_do_harm(contract, seed):
     random, document = Random(seed), our_document()
-    routes = [*WRITES, "POST /accounts/{id}/purge", "POST /jobs/{id}/run"]
+    routes = [*WRITES, "POST /accounts/{id}/purge", "POST /jobs/{id}/run", "DELETE /projects/{projectId}/jobs"]
     for route in routes:
         scope = random.choice(["write", "admin"]) if route in WRITES else "write"
         add_operation(document, route, f"own {route}", has_body=random.random() < 0.5, scope=scope)
@@ -104,8 +64,35 @@ def test_no_document_makes_the_suite_do_harm(contract, seed):
 
     result = contract(rewritten(document, random), *scenarios, routes=routes, handler=handler, login=LOGINS[seed % 5])
     assert result.code == 0 and result.report["counts"]["passed"] > 200, result.text
-    assert {each.path for each in result.sent} <= {f"/jobs/{UNUSED_ID}/run", f"/accounts/{UNUSED_ID}/purge"}
-    assert len(re.findall("not checked: .*(withheld: .*--may-harm|no plain path)", result.text)) == len(WRITES)
+    has_own_accounts = LOGINS[seed % 5] == "operator"
+    assert bool(result.sent) == has_own_accounts
+    for each in result.sent:
+        assert each.path.split("/")[2] == UNUSED_ID and each.headers["X-Account-ID"] in ("457", UNUSED_ID)
+    withheld = re.findall("not checked: .*(was withheld|no plain path)", result.text)
+    assert len(withheld) == len(WRITES if has_own_accounts else routes)
+
+
+@pytest.mark.parametrize("seed", [pytest.param(each, marks=[pytest.mark.slow] * (each > 1)) for each in range(15)])
+def test_no_document_hides_a_lost_core_route_or_a_missing_access_check(contract, seed):
+    random, document = Random(seed), our_document()
+    guarded = [
+        f"{method.upper()} {path}" for path, method, _ in operations(document)
+        if path != "/healthcheck" and (method == "get" or not re.search("cluster|rotate", path))
+    ]
+    lost = random.choice([each for each in guarded if re.search(r"jobs|executors|tasks|GET /executions", each)])
+    opened = random.choice([each for each in guarded if re.search("/ai/|feature", each)])
+    for method, path in map(str.split, [lost, opened]):
+        del document["paths"][path][method.lower()]
+    result = contract(
+        rewritten(document, random), "--only", "authentication,scopes", routes=[lost, opened], login=LOGINS[seed % 5],
+        handler=lambda request, _: UNROUTED if is_for(lost, request) else envelope(400, "invalid request"))
+    assert result.code == 1 and re.search(r"^1\. BREACH no route for 1 ", result.text, re.M), result.text
+    logins = [each["outcome"] for each in result.report["checks"] if each["name"].endswith("needs a credential")]
+    assert Counter(logins) == {"passed": len(guarded) - 2, "failed": 1, "skipped": 1}
+    # Only an operation's first check reports its fault.
+    scopes = {each["name"].split(" needs ")[0]: each["outcome"]
+              for each in reversed(result.report["checks"]) if each["name"].endswith("is not enough")}
+    assert Counter(scopes.values()) == Counter(logins)
 
 
 @pytest.mark.parametrize("options, server", [
@@ -135,7 +122,7 @@ def test_may_harm_checks_a_custom_write_and_its_absence_lowers_no_coverage(contr
 def test_a_write_to_an_unused_id_is_checked_without_the_option(contract):
     routes = ["POST /jobs/{id}/run"]
     result = contract(
-        only(with_writes(routes), "/jobs/{id}/run"), "--only", "authentication", routes=routes, login="plain key",
+        only(with_writes(routes), "/jobs/{id}/run"), "--only", "authentication", routes=routes,
         handler=lambda *_: envelope(404, "no such job"))
     assert result.code == 1 and "BREACH custom0 needs a credential" in result.text
 
@@ -205,16 +192,6 @@ def test_a_write_gets_no_example_that_could_name_the_users_account(contract):
     ]
     result = contract(document, "--only", "scopes", "--may-harm", routes=["POST /purge"])
     assert {each.target for each in result.sent} == {"/api/v1/purge?account=127.0.0.1:0&team=127.0.0.1:0"}
-
-
-def test_a_route_that_the_document_and_the_server_lack_is_named(contract):
-    result = contract(
-        only(our_document(), "/projects"), "--only", "bodies,executions",
-        routes=["GET /accounts/{id}/tokens", "POST /local-executors"],
-        handler=lambda *_: Response(404, b"404 page not found\n", {"Content-Type": "text/plain"}))
-    assert result.code == 0 and result.text.count("which neither your document nor the server has") == 2, result.text
-    assert "a route which the server lacks" in result.text.splitlines()[-1]
-    assert {each.headers["X-Account-ID"] for each in result.all if is_for("POST /projects", each)} == {"457"}
 
 
 def test_the_clean_up_sends_no_charset(contract):

@@ -108,7 +108,7 @@ struct AccountSetup: Sendable {
     func lackingScopes(_ client: Scheduler0) async -> Set<Scope> {
         var lacking: Set<Scope> = []
         for scope in Self.workingScopes {
-            let operation = (recorder.operations.documented + recorder.operations.omitted).first {
+            let operation = recorder.operations.all.first {
                 $0.scope == scope && $0.hasIntegerID && !$0.isCustom
             }
             guard let operation else { continue }

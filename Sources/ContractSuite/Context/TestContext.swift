@@ -33,12 +33,6 @@ struct TestContext: Sendable {
     /// Whether the suite may use executions of the home account's quota.
     var maySpendExecutions: Bool { callers.ownsHome || permissions.allow(.usersExecutions) }
 
-    /// The operations that are safe to send when an error response is expected. Destructive ones need `--may-harm`,
-    /// because a faulty server might carry them out.
-    var refusableOperations: [SuiteOperation] {
-        operations.documented.filter { permissions.allow(.cluster) || !$0.isHarmful }
-    }
-
     // MARK: - Checks
 
     /// Runs one check, which fails if `body` throws or any of its responses violates the OpenAPI document.
@@ -112,7 +106,7 @@ struct TestContext: Sendable {
     /// A deprecated path that the server does not have is one skipped check, in place of all the checks of that path.
     private func skipsAbsentDeprecatedPath(_ operationID: String?) -> Bool {
         guard let operationID, recorder.state.withLock({ $0.routes.contains(operationID) }),
-            let operation = operations[operationID], operation.isDeprecated
+            let operation = operations[operationID], operation.isDeprecated, !operation.isCore
         else { return false }
         if recorder.state.withLock({ $0.routes.reportedAsOptional.insert(operationID).inserted }) {
             skip(

@@ -34,7 +34,7 @@ struct Availability: Sendable {
     }
 
     func outage(of operations: MatchedOperations, given routes: MissingRoutes) -> String? {
-        let affected = (operations.documented + operations.omitted).first { operation in
+        let affected = operations.all.first { operation in
             let lost = losses[operation.id, default: 0]
             // One lost response does not show that an operation never works.
             if lost == 1 || refused.contains(operation.id) { return true }

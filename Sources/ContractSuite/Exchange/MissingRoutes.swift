@@ -1,7 +1,7 @@
 import ContractReport
 import OpenAPIContract
 
-/// The documented operations for which the server has no route, as is usual for an older version.
+/// The operations for which the server has no route, as is usual for an older version.
 struct MissingRoutes: Sendable {
     /// Maps each missing operation's ID to the first exchange that showed it to be missing.
     private var missing: [String: RecordedExchange] = [:]
@@ -22,13 +22,15 @@ struct MissingRoutes: Sendable {
         return true
     }
 
-    /// Adds one finding for all the missing routes, and a note that lists them. A deprecated path is optional.
-    func add(to report: inout Report, documented: [SuiteOperation]) {
-        let operations = documented.filter { contains($0.id) && !$0.isDeprecated }
+    /// Adds one finding for all the required routes that are missing, and a note that lists them.
+    func add(to report: inout Report, of all: [SuiteOperation]) {
+        let operations = all.filter { contains($0.id) && $0.isRequired }
         guard !operations.isEmpty else { return }
+        let omitted = names(of: operations.filter(\.isOmitted), in: all).joined(separator: ", ")
         var finding = Finding(
             .response, cause: Finding.missingRouteCause,
-            message: "no route for \(operations.count) of the documented operations: probably an older version",
+            message: "no route for \(operations.count) of the documented operations: probably an older version"
+                + (omitted.isEmpty ? "" : "; every server needs \(omitted), whatever its document omits"),
             advice: "upgrade the server or fix the gateway's routes, or accept this with --baseline",
             severity: .violation)
         for operation in operations {
@@ -36,15 +38,15 @@ struct MissingRoutes: Sendable {
             finding.exchange = missing[operation.id]
             report.add(finding)
         }
-        report.notes.append("missing routes: \(names(of: operations, in: documented).joined(separator: ", "))")
+        report.notes.append("missing routes: \(names(of: operations, in: all).joined(separator: ", "))")
     }
 
     /// `/executors` where nothing under that prefix is served, otherwise `POST /credentials/{id}/archive`.
-    private func names(of operations: [SuiteOperation], in documented: [SuiteOperation]) -> [String] {
+    private func names(of operations: [SuiteOperation], in all: [SuiteOperation]) -> [String] {
         func prefix(_ operation: SuiteOperation) -> String {
             "/\(operation.pathTemplate.dropFirst().prefix { $0 != "/" })"
         }
-        let working = Set(documented.filter { served.contains($0.id) }.map(prefix))
+        let working = Set(all.filter { served.contains($0.id) }.map(prefix))
         var seen: Set<String> = []
         return operations.map { working.contains(prefix($0)) ? "\($0.method) \($0.pathTemplate)" : prefix($0) }
             .filter { seen.insert($0).inserted }

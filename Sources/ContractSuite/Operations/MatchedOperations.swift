@@ -41,11 +41,13 @@ struct MatchedOperations: Sendable {
             return SuiteOperation(
                 id: $0.id, name: name, pathTemplate: $0.pathTemplate, builtIn: $0, contract: $0, isOmitted: true)
         }
-        byID = Dictionary((documented + omitted).map { ($0.id, $0) }) { $1 }
+        byID = Dictionary(all.map { ($0.id, $0) }) { $1 }
         byUsersID = Dictionary(documented.map { ($0.name, $0) }) { $1 }
     }
 
     subscript(id: String) -> SuiteOperation? { byID[id] }
+
+    var all: [SuiteOperation] { documented + omitted }
 
     var names: OperationNames { OperationNames(byID.mapValues(\.name)) }
 

@@ -24,12 +24,26 @@ struct SuiteOperation: Sendable {
     var takesBody: Bool { contract.requestBody != nil || builtIn?.requestBody != nil }
 
     static let readMethods = ["GET", "HEAD", "OPTIONS"]
+    private static let coreTags: Set = [
+        "jobs", "projects", "executors", "local-executors", "credentials", "async-tasks", "executions",
+    ]
+
+    /// Whether every server must have it, whatever the user's document says.
+    var isCore: Bool {
+        guard let builtIn, !builtIn.isDeprecated else { return false }
+        let isOnlySelfHosted = id == "rotateSecret" || cleansUpLog
+        return !isOnlySelfHosted && !Self.coreTags.isDisjoint(with: builtIn.tags)
+    }
+
+    /// Whether it is a finding if the server has no route for it.
+    var isRequired: Bool { isCore || !isOmitted && !isDeprecated }
 
     var literalSegments: [String] { pathTemplate.split(separator: "/").filter { !$0.hasPrefix("{") }.map(String.init) }
     var hasPathParameter: Bool { pathTemplate.contains("{") }
     var hasIntegerID: Bool { pathTemplate.contains("{id}") }
 
     var scope: Scope? { stated("x-required-scope").flatMap(Scope.init(rawValue:)) }
+    var builtInScope: Scope? { builtIn?.extensions["x-required-scope"]?.stringValue.flatMap(Scope.init(rawValue:)) }
     /// Nil for a custom operation that does not say whether it needs `X-Account-ID`.
     var accountRule: String? { stated("x-account-header") }
     var needsAccount: Bool { accountRule == "required" }
@@ -50,6 +64,9 @@ struct SuiteOperation: Sendable {
         guard let exact, contract.response(for: status) != nil else { return false }
         return provocation(of: exact) == nil
     }
+
+    /// Whether it gets the check for this status, which is 401 or 403. A document cannot excuse a built-in operation.
+    func deniesAccess(with status: Int) -> Bool { builtInScope != nil || documents(status) }
 
     /// Whether the operation needs no parameter to end the node, or to take it out of its cluster.
     var endsNode: Bool { ["/cluster/reset-raft", "/cluster/remove-self"].contains(pathTemplate) }

@@ -39,6 +39,9 @@ package struct Suite: Sendable {
     /// - Throws: ``CouldNotRun`` when there is nothing to report.
     package func run(progress: @escaping @Sendable (Check) -> Void = { _ in }) async throws(CouldNotRun) -> Report {
         let scenarios = try Scenarios.chosen(by: options)
+        guard !operations.usersDocument.operations.isEmpty else {
+            throw CouldNotRun("the document of --openapi has no operation: check its paths, or leave the option out")
+        }
         let started = ContinuousClock.now
         let session = session(progress)
         let recorder = session.recorder
@@ -56,7 +59,7 @@ package struct Suite: Sendable {
             // A terminal shows only the first notes.
             let others = report.notes
             report.notes = []
-            routes.add(to: &report, documented: operations.documented)
+            routes.add(to: &report, of: operations.all)
             if left > 0 {
                 report.notes.append("\(left) test \(left == 1 ? "row" : "rows") could not be deleted")
             }

@@ -22,7 +22,7 @@ enum UntriedParts {
             }
         }
         lines += fields.subtracting(stored).map { "\($0), which the suite never set and read back" }
-        let absent = operations.omitted.filter { routes.contains($0.id) && !$0.isDeprecated }
+        let absent = operations.omitted.filter { routes.contains($0.id) && !$0.isDeprecated && !$0.isCore }
         lines += absent.map { "\($0.contract.nameAndRoute), which neither your document nor the server has" }
         for line in lines { recorder.change { $0.addUnchecked(partOfDocument: line) } }
         guard !operations.omitted.isEmpty else { return }
@@ -41,9 +41,11 @@ enum UntriedParts {
         guard RowID.isUnderUnknownRow(operation.path()) else {
             return "was withheld: this write needs --may-harm, the operator's login and no --account-id"
         }
+        guard recorder.permissions.hasOwnAccount else { return "was withheld: this write \(SkipReason.noOwnAccount)" }
         let isPartlyWithheld = recorder.state.withLock { $0.guarded.withheldWrites.contains(operation.id) }
         return "never succeeded"
-            + (isPartlyWithheld ? "; other IDs than \(RowID.unknown) need --may-harm and the suite's own account" : "")
+            + (isPartlyWithheld
+                ? "; other IDs than \(RowID.unknown), and a request without an account, need --may-harm" : "")
     }
 }
 

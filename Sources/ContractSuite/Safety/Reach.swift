@@ -14,10 +14,14 @@ enum Reach: CaseIterable, Sendable {
     case cluster
     /// Anything at all, because the built-in document does not have the write.
     case unknown
+    /// The same, with the key or the ID of an account that is not the suite's.
+    case unknownInUsersAccount
     /// The life of the node that responds.
     case node
     /// The server's ability to start again, or a node or a file that the suite has not made.
     case beyondRepair
+
+    var isUnknown: Bool { self == .unknown || self == .unknownInUsersAccount }
 }
 
 /// How far a run may reach. `docs/real-clusters.md` has the same table.
@@ -33,7 +37,7 @@ struct Permissions: Sendable {
     /// Why the run may not reach so far, or nil if it may.
     func objection(to reach: Reach) -> String? {
         // The mock has no custom write, so something else would serve it.
-        if isMock, reach != .unknown { return nil }
+        if isMock, !reach.isUnknown { return nil }
         switch reach {
         case .ownRows: return nil
         case .usersExecutions: return runsJobs || mayHarm ? nil : SkipReason.spendsExecutions
@@ -43,6 +47,7 @@ struct Permissions: Sendable {
         case .cluster where staysInAccount: return SkipReason.limitedToAccount
         case .cluster: return mayHarm ? nil : SkipReason.needsMayHarm("destructive")
         case .unknown: return mayHarm && hasOwnAccount ? nil : SkipReason.unknownWrite
+        case .unknownInUsersAccount: return SkipReason.unknownWrite
         case .node: return objection(to: .cluster) ?? (hasCleanedUp ? nil : SkipReason.endsNode)
         case .beyondRepair: return "could damage the server beyond repair: runs only against this mock"
         }

@@ -26,7 +26,7 @@ struct RequestReach {
     func find() async -> Reach {
         if request.isRead { return query("limit")?.hasPrefix("-") == true ? .handler : .ownRows }
         guard let operation = recorder.operations.operation(request.method, path) else { return ofUndocumentedWrite }
-        if operation.isCustom, !RowID.isUnderUnknownRow(path) { return .unknown }
+        if operation.isCustom, let reach = ofCustomWrite { return reach }
         if path.hasPrefix("/cluster/") { return await ofClusterWrite() }
         if path.hasSuffix("/rotate-secret") { return .cluster }
         if await activatesFinishedJob() || body?.arrayValue?.contains(where: isFatalReport) == true {
@@ -35,6 +35,16 @@ struct RequestReach {
         if recorder.target.staysInAccount, leavesAccount { return .cluster }
         if !isInSuitesAccount, let reach = await inUsersAccount() { return reach }
         return body?.isNull == true ? .handler : .ownRows
+    }
+
+    /// A faulty handler may ignore the unused ID, so only the account limits what a custom write can change. This is
+    /// nil for one that has the unused ID and names an account which is not the user's.
+    private var ofCustomWrite: Reach? {
+        let hasUsersKey = recorder.target.key.map { $0.key == request.headers["X-API-Key"] } == true
+        guard recorder.permissions.hasOwnAccount, !hasUsersKey else { return .unknownInUsersAccount }
+        guard reader.account != nil else { return .unknown }
+        guard isInSuitesAccount || account == RowID.unknown else { return .unknownInUsersAccount }
+        return RowID.isUnderUnknownRow(path) ? nil : .unknown
     }
 
     /// A write that neither document has is a call of the mock's control API, or a wrong method that expects a 405.

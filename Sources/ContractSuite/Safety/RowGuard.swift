@@ -58,7 +58,7 @@ struct RowGuard {
         if !request.isRead { try await requireOwnRows(in: request) }
         let reach = await RequestReach(request, recorder, timeout: timeout).find()
         if let reason = recorder.permissions.objection(to: reach) {
-            if reach == .unknown, let operation = recorder.operation(request.method, url: request.url) {
+            if reach.isUnknown, let operation = recorder.operation(request.method, url: request.url) {
                 recorder.state.withLock { _ = $0.guarded.withheldWrites.insert(operation.id) }
             }
             recorder.skipCheck(because: reason)

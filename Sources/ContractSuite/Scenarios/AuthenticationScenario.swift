@@ -25,11 +25,12 @@ enum AuthenticationScenario {
     }
 
     private static func needCredentials(_ operations: [SuiteOperation], _ test: TestContext) async throws(Stop) {
-        for operation in operations where operation.documents(401) {
+        for operation in operations where operation.deniesAccess(with: 401) {
+            // Without an account, a custom write that lacks its login check could reach any.
+            let needsAccount = operation.isCustomWrite && !test.permissions.allow(.unknown)
+            let headers = needsAccount ? [HeaderField("X-Account-ID", String(test.home.account))] : []
             try await test.check("\(operation.id) needs a credential", operation.id) {
-                let response = try await test.raw(
-                    operation.method, operation.path(), operation.invalidBody, as: .nobody)
-                try test.expect(response, status: 401, "unauthorized")
+                try await test.expectDenial(of: operation, as: .headers(headers), status: 401, "unauthorized")
             }
         }
     }

@@ -25,7 +25,7 @@ enum BodyScenario {
                 test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.noOwnAccount)
                 continue
             }
-            let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
+            let caller = test.adminCaller(for: operation)
             // An account's ID must exist for the server to look at the body. Other paths get an unknown ID.
             let id = operation.pathTemplate.hasPrefix("/accounts/{id}") ? "\(test.home.account)" : "999999999"
             let isUnknown = operation.path(id: id).contains("/\(RowID.unknown)")

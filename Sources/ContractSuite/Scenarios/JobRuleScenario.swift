@@ -15,6 +15,7 @@ enum JobRuleScenario {
             try await test.check("a job with \(rule.title) is refused", "createJobs") {
                 // If the server accepts an invalid job, it must neither run it nor search for its next run.
                 let response = try await test.raw("POST", "/jobs", rule.batch(in: fixture, test, isActive: false))
+                try await rule.skipIfAllowed(response, test)
                 try test.expect(response, status: rule.status ?? 400, rule.word)
             }
         }

@@ -12,7 +12,7 @@ enum PathIDScenario {
                 test.skip("\(operation.id) with an id that does not exist", operation.id, because: SkipReason.noAdmin)
                 continue
             }
-            let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
+            let caller = test.adminCaller(for: operation)
             let body: JSON? = operation.takesBody ? Self.body(operation) : .none
             if operation.documents(400) {
                 for id in ["abc", "\(RowID.unknown).5", "99999999999999999999"] {

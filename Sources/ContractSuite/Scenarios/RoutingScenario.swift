@@ -21,7 +21,7 @@ enum RoutingScenario {
         for (path, method) in [
             ("/projects", "PATCH"), ("/jobs", "PUT"), ("/healthcheck", "POST"), ("/accounts", "GET"),
         ] where !test.operations.mentions(method, path) {
-            let operations = (test.operations.documented + test.operations.omitted).filter { $0.pathTemplate == path }
+            let operations = test.operations.all.filter { $0.pathTemplate == path }
             try await test.check("\(method) \(path) is not allowed") {
                 // The server may have such a write after all, so it gets no login for the user's account.
                 let hasLogin = method == "GET" || test.callers.ownsHome

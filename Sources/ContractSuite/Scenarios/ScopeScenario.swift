@@ -8,18 +8,20 @@ import WireJSON
 enum ScopeScenario {
     static let scenario = Scenario("scopes", "403 for every operation without its scope") { test async throws(Stop) in
         for operation in test.refusableOperations {
-            guard let scope = operation.scope, operation.documents(403) else { continue }
+            guard let scope = operation.scope ?? operation.builtInScope, operation.deniesAccess(with: 403) else {
+                continue
+            }
             for wrong in [Scope.read, .write, .execute] where wrong != scope {
                 guard let party = test.callers.scoped[wrong] else {
                     test.skip("\(operation.id) with scope \(wrong)", operation.id, because: SkipReason.noAdmin)
                     continue
                 }
                 try await test.check("\(operation.id) needs \(scope), and \(wrong) is not enough", operation.id) {
-                    let answer = try await test.raw(
-                        operation.method, operation.path(), operation.invalidBody, as: .client(party.client))
-                    try test.expect(answer, status: 403, "scope: \(scope)")
+                    try await test.expectDenial(
+                        of: operation, as: .client(party.client), status: 403, "scope: \(scope)")
                 }
             }
+            guard !operation.isOmitted, operation.scope != nil, operation.documents(403) else { continue }
             try await enough(scope, operation, test)
             try await ownAccount(operation, test)
         }

@@ -15,6 +15,8 @@ struct JobRule {
     var word = ""
     /// The document gives these updates a response of their own, so they are checked whatever a creation gets.
     var update: (title: String, status: Int, word: String)?
+    /// The feature of an account that makes the job valid.
+    var allowingFeature: Int64?
 
     /// An update keeps a field that it leaves out, so a rule about a missing field does not apply to it.
     var sentFields: JSONObject? {
@@ -37,9 +39,12 @@ struct JobRule {
             .update("an unknown timezone", 400, "Mars/Olympus"),
         refused("no timezone", "timezone", .none, "timezone"),
         refused("timezone Local", "timezone", "Local", "timezone"),
-        refused("3073 bytes of data", "data", .string(String(repeating: "x", count: 3073)), "3073"),
+        refused("3073 bytes of data", "data", .string(String(repeating: "x", count: 3073)), "3073")
+            .allowed(byFeature: 2),
         refused(
-            "3074 bytes of data in fewer characters", "data", .string(String(repeating: "é", count: 1537)), "3074"),
+            "3074 bytes of data in fewer characters", "data", .string(String(repeating: "é", count: 1537)), "3074"
+        )
+        .allowed(byFeature: 2),
         refused("16 retries", "retryMax", 16, "retry").update("16 retries", 400, "retry"),
         refused("-1 retries", "retryMax", -1, "retry"),
         refused("an unknown status", "status", "asleep", "status").update("an unknown status", 400, "status"),
@@ -90,6 +95,26 @@ struct JobRule {
         var rule = self
         rule.update = (title, status, word)
         return rule
+    }
+
+    private func allowed(byFeature feature: Int64) -> JobRule {
+        var rule = self
+        rule.allowingFeature = feature
+        return rule
+    }
+
+    /// Skips the check if the server has accepted the job, and the account has or may have the feature that allows it.
+    func skipIfAllowed(_ response: RawResponse, _ test: TestContext) async throws {
+        guard let feature = allowingFeature, response.status == 202 else { return }
+        let reader = RowReader(
+            recorder: test.recorder, account: String(test.home.account), timeout: test.options.timeout)
+        let subject = "feature \(feature), which allows such a job"
+        if case .row(let account) = await reader.read(RowID(collection: "accounts", id: test.home.account)) {
+            let hasFeature = account["features"]?.arrayValue?.contains { $0["featureId"]?.intValue == feature }
+            if hasFeature == true { throw test.skipped(because: "the account has \(subject)") }
+        } else if !test.callers.ownsHome {
+            throw test.skipped(because: "the account cannot be read, and may have \(subject)")
+        }
     }
 
     /// The body of a `POST /jobs` for this rule.

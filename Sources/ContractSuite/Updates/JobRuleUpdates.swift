@@ -92,6 +92,7 @@ final class JobRuleUpdates {
                 try? await quiet.client.deleteJob(job.id, deletedBy: test.author)
             }
         }
+        try await rule.skipIfAllowed(response, test)
         if response.status != rule.status ?? 202 { throw test.skipped(because: SkipReason.creationDiffers) }
     }
 }

@@ -1,0 +1,126 @@
+"""What a team's document leaves out excuses neither a lost core route nor a missing login check."""
+
+import re
+from dataclasses import replace
+
+import pytest
+from support.cluster_stand_in import LOGIN, OPERATOR, Response, envelope, mock, run
+from support.document_runs import UNROUTED, outcomes, runner, without
+from support.other_documents import UNUSED_ID, add_operation, operations, our_document
+
+pytestmark = pytest.mark.any_pytest
+TOKENS = "PUT /accounts/{id}/tokens/add"
+
+
+@pytest.fixture
+def contract(tmp_path):
+    return runner(tmp_path)
+
+
+def as_operator(request, url):
+    return replace(request, headers=LOGIN).send(url)
+
+
+@pytest.mark.parametrize(
+    "route, response", [("POST /jobs", Response(405, b"", {})), ("POST /local-executors", UNROUTED)])
+def test_a_lost_core_route_is_the_first_finding_and_a_baseline_accepts_it(contract, tmp_path, route, response):
+    def check(*options):
+        return contract(without(route), "--only", "executions", *options, routes=[route], handler=lambda *_: response)
+
+    result = check()
+    assert result.code == 1 and re.search(rf"^1\. BREACH no route .*{route.split()[1]}", result.text, re.M), result.text
+    assert len(result.report["findings"]) == 1
+    baseline = ["--only", "health", "--baseline", tmp_path / "accepted.json"]
+    check(*baseline, "--write-baseline")
+    assert check(*baseline).code == 0
+
+
+def test_a_document_cannot_deprecate_a_core_route(contract):
+    document = our_document()
+    document["paths"]["/executions/totals"]["get"]["deprecated"] = True
+    result = contract(document, "--only", "routing", routes=["GET /executions/totals"], handler=lambda *_: UNROUTED)
+    assert result.code == 1 and "BREACH no route" in result.text
+
+
+def test_keys_that_cannot_be_deleted_are_listed(contract):
+    route = "DELETE /credentials/{id}"
+    result = contract(
+        without(route), "--only", "health", routes=[route], handler=lambda *_: Response(405, b"", {}),
+        login="operator in 123", leaves_rows=True)
+    assert result.code == 1 and re.search("left on the server: .*credential", result.text), result.text
+
+
+def test_a_build_may_leave_the_optional_operations_out(contract):
+    routes = [
+        f"{method.upper()} {path}" for path, method, operation in operations(our_document())
+        if "ai" in operation["tags"] or operation.get("deprecated") or re.search("rotate|cleanup|tokens", path)
+    ]
+    result = contract(
+        without(*routes), "--only", "scopes,prompt,rotation,projects", "--may-harm", routes=routes,
+        handler=lambda *_: UNROUTED)
+    assert result.code == 0 and "a route which the server lacks" in result.text.splitlines()[-1], result.text
+    assert "(POST /account/rotate-secret), which neither your document nor the server has" in result.text
+    assert {each.headers["X-Account-ID"] for each in result.all if each.path == "/projects" and each.body} == {"457"}
+
+
+@pytest.mark.parametrize("response", [envelope(404, "no such route"), Response(403, b"<html>Forbidden</html>", {})])
+def test_another_router_may_say_in_its_own_words_that_it_lacks_one(contract, response):
+    route = "GET /cluster/dump/job-queues"
+    result = contract(without(route), "--only", "authentication", routes=[route], handler=lambda *_: response)
+    assert (result.code, outcomes(result)["dumpJobQueues needs a credential"]) == (0, "skipped"), result.text
+
+
+def test_an_open_operation_is_found_whatever_the_document_says_of_it(contract):
+    document = without(TOKENS, "PUT /accounts/{id}", "POST /cluster/add-self")
+    for path in ("/features", "/ai/models"):
+        operation = document["paths"][path]["get"]
+        operation |= {"responses": {"200": operation["responses"]["200"]}, "x-required-scope": "none"}
+    result = contract(
+        document, "--only", "authentication,scopes", routes=[TOKENS, "GET /features"], handler=as_operator)
+    checks = outcomes(result)
+    assert {name.split()[0] for name in checks if checks[name] == "failed"} == {"addAccountTokens", "listFeatures"}
+    for name, scope, outcome in [
+        ("addAccountTokens", "admin", "failed"), ("listFeatures", "read", "failed"),
+        ("updateAccount", "admin", "passed"), ("listAIModels", "read", "passed"),
+    ]:
+        assert checks[f"{name} needs a credential"] == outcome
+        assert checks[f"{name} needs {scope}, and {'write' if scope == 'read' else 'read'} is not enough"] == outcome
+    assert "/cluster/add-self" not in [each.path for each in result.all]
+
+
+def test_a_document_without_operations_is_refused(tmp_path):
+    (tmp_path / "own.json").write_text('{"openapi": "3.0.3", "info": {"title": "", "version": "1"}, "paths": {}}')
+    with mock() as url:
+        result = run("contract", "--base-url", url, *OPERATOR, "--openapi", tmp_path / "own.json")
+    assert result.returncode == 2 and "has no operation" in result.stdout + (result.stderr or "")
+
+
+@pytest.mark.parametrize("reads_account, code", [(True, 0), (False, 1)])
+def test_a_nested_read_may_refuse_an_unknown_account_for_its_unknown_row(contract, reads_account, code):
+    def handler(request, url):
+        if reads_account:
+            return replace(request, target=f"/api/v1/projects/{UNUSED_ID}").send(url)
+        return envelope(404, "no such project")
+
+    route, document = "GET /projects/{projectId}/jobs", our_document()
+    add_operation(document, route, "listJobsOfProject", scope="read")
+    result = contract(
+        document, "--only", "account-header", "--profile", "server", routes=[route], handler=handler, profile="server")
+    assert result.code == code, result.text
+
+
+@pytest.mark.parametrize("login, has_feature, reason", [
+    ("operator in 123", True, "the account has feature 2"), ("plain key", True, "may have feature 2"),
+    ("operator in 123", False, None), ("operator", False, None),
+])
+def test_large_data_is_a_finding_only_without_its_feature(contract, tmp_path, login, has_feature, reason):
+    def handler(request, url):
+        return replace(request, body=request.body if has_feature else request.body.replace(b"x" * 3073, b"x")).send(url)
+
+    seed = tmp_path / "seed.yaml"
+    seed.write_text(f"extends: quickstart\naccounts: [{{id: 123, features: {[2] * has_feature}}}]")
+    result = contract(
+        our_document(), "--only", "job-rules", routes=["POST /jobs"], handler=handler, login=login, seed_file=seed)
+    outcome = outcomes(result)["a job with 3073 bytes of data is refused"]
+    assert (result.code, outcome) == ((0, "skipped") if has_feature else (1, "failed")), result.text
+    assert not reason or reason in result.text
