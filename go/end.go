@@ -71,7 +71,7 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 		verdict.Warnings = append(verdict.Warnings, verdict.MissingPath+advice)
 	}
 	for _, warning := range verdict.Warnings {
-		warn(filepath.Base(w.URL) + ": " + warning)
+		warnIn(t, filepath.Base(w.URL)+": "+warning)
 	}
 	for _, notice := range verdict.Notices {
 		t.Logf("scheduler0-mock: warning: %s", notice.Text)
@@ -88,6 +88,16 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 		t.Logf("scheduler0mock: %q (count: %d)", headline, each.Count)
 	}
 	return verdict, nil
+}
+
+// warnIn uses the test's log where that is shown. `go test -json` lists any other output under the test that wrote last.
+func warnIn(t reporter, warning string) {
+	t.Helper()
+	if _, isTest := t.(*testing.T); !isTest || !testing.Verbose() {
+		warn(warning)
+	} else if _, isKnown := warned.LoadOrStore(warning, true); !isKnown {
+		t.Logf("scheduler0-mock: warning: %s", warning)
+	}
 }
 
 // reportBeforeTimeout prints the report just before -timeout ends the process, which then runs no cleanup.

@@ -54,10 +54,10 @@ class Ending {
 
   /**
    * Judges one of several tests that share the world.
-   * @param {boolean} failed @param {Print} print
+   * @param {boolean} failed @param {Print} print @param {boolean} [skipped]
    */
-  async judge(failed, print) {
-    await this.#obey(await this.#verdict(failed ? "failed" : "passed", true), print);
+  async judge(failed, print, skipped) {
+    await this.#obey(await this.#verdict(failed ? "failed" : "passed", true, skipped), print);
   }
 
   /** Judges a world that nobody has closed. It stays open, because a global teardown or a later file may use it. */
@@ -100,14 +100,16 @@ class Ending {
     }
   }
 
-  /** @param {"passed" | "failed" | "unfinished"} outcome @param {boolean} continues */
-  #verdict(outcome, continues) {
+  /** @param {"passed" | "failed" | "unfinished"} outcome @param {boolean} continues @param {boolean} [skipped] */
+  async #verdict(outcome, continues, skipped) {
     // The final verdict ends the world's variant, so a second one would warn that it never occurred.
     if (this.#hasFinalVerdict) continues = true;
     this.#hasFinalVerdict ||= !continues;
     continues ||= this.wasCutShort();
     const facts = { outcome, continues, handlerErrors: this.#handlers.errors, clockAdvice: CLOCK_ADVICE };
-    return this.#world.call("POST", "test/verdict", facts);
+    // The outcome "skipped" would also excuse the set-up of the earlier tests in a shared world.
+    const headers = skipped ? { "X-Mock-Outcome": "skipped" } : {};
+    return JSON.parse(await this.#world.callForText("POST", "test/verdict", facts, headers));
   }
 
   /** @param {object} verdict @param {Print} print */

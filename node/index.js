@@ -7,7 +7,7 @@ const { closeAtExit, judgeAtExit } = require("./exit.js");
 const { canReadRunner, followRunner, runningTest, testFiles } = require("./jest-and-mocha.js");
 const { describePlace } = require("./names.js");
 const { closeWithTest, describeContext, isContext, judgeWithTest, watchTest } = require("./node-test.js");
-const { canReadTests, watchAllTests } = require("./node-test-internals.js");
+const { canReadTests, watchAllTests, watchCallersSkip } = require("./node-test-internals.js");
 const { ownFrames } = require("./sweep.js");
 const { MockError } = require("./transport.js");
 
@@ -47,6 +47,7 @@ async function withWorld(body, options) {
  */
 async function open(context, { name, ...options } = {}) {
   const opening = new Error();
+  const isSkipped = watchCallersSkip();
   const running = context ? undefined : runningTest();
   const known = context ? describeContext(context) : running?.identity;
   const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? describePlace(), options);
@@ -62,6 +63,7 @@ async function open(context, { name, ...options } = {}) {
     watchTest(context, sweep);
     closeWithTest(context, ending);
   } else {
+    ending.wasCutShort = isSkipped;
     followRunner(ending, sweep, running?.test);
     judgeAtExit(ending);
   }

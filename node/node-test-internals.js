@@ -1,9 +1,14 @@
 // A context of `node:test` shows neither a suite's tests nor whether a test is a todo. The runner's own objects do.
 "use strict";
-const { createHook } = require("node:async_hooks");
+const { createHook, executionAsyncResource } = require("node:async_hooks");
 const process = require("node:process");
 
-/** @type {{ error?: Error, passed?: boolean, isTodo?: boolean, finished?: boolean, signal?: AbortSignal }[]} */
+/**
+ * @type {{
+ *   error?: Error, passed?: boolean, isTodo?: boolean, skipped?: boolean, startTime?: bigint, finished?: boolean,
+ *   parent?: object, signal?: AbortSignal,
+ * }[]}
+ */
 const tests = [];
 const collector = createHook({
   init(_id, type, _trigger, resource) {
@@ -17,11 +22,47 @@ function collectTests() {
 }
 
 // A suite declares its tests before it creates its world. Jest would add a collector for each of its files.
-if (process.env.SCHEDULER0_SWEEP && !process.env.JEST_WORKER_ID) collectTests();
+if ((process.env.SCHEDULER0_SWEEP || process.env.NODE_TEST_CONTEXT) && !process.env.JEST_WORKER_ID) collectTests();
 
 /** @param {import("node:test").TestContext} t */
 function isTodo(t) {
   return tests.some((test) => test.isTodo && test.signal === t.signal);
+}
+
+/**
+ * This also knows of a skip through another context of the same test, since a `beforeEach` may get its own.
+ * @param {import("node:test").TestContext} t
+ */
+function wasSkipped(t) {
+  return tests.some((test) => test.skipped && test.signal === t.signal);
+}
+
+/**
+ * For a world that has no context, returns a function that says whether its test has been skipped. The caller's test
+ * is known only before its first `await`. Later it is one of those that are running.
+ * @returns {() => boolean}
+ */
+function watchCallersSkip() {
+  const caller = executionAsyncResource();
+  // A world that outlasts its test is shared with others.
+  if (isTest(caller)) return () => caller.skipped === true && !caller.finished;
+  // Node 20 runs no `afterEach` for a skipped test, so the world of its `beforeEach` is judged only at the exit.
+  const ofHook = caller.hookType === "beforeEach" ? runningTests() : undefined;
+  return () => {
+    const owners = ofHook ?? runningTests();
+    return owners.length > 0 && owners.every((test) => test.skipped);
+  };
+}
+
+/** The tests that are running, without those that only wait for a subtest. */
+function runningTests() {
+  const running = tests.filter((test) => isTest(test) && test.startTime && !test.finished);
+  return running.filter((test) => !running.some(({ parent }) => parent === test));
+}
+
+/** @param {object} resource It may also be a suite, a hook, the file's root or any other asynchronous resource. */
+function isTest(resource) {
+  return resource.constructor?.name === "Test" && Boolean(resource.parent);
 }
 
 /** Whether the runner's objects have been found, and have the fields that this package reads. */
@@ -45,4 +86,4 @@ function watchAllTests(sweep) {
   });
 }
 
-module.exports = { canReadTests, collectTests, isTodo, watchAllTests };
+module.exports = { canReadTests, collectTests, isTodo, wasSkipped, watchAllTests, watchCallersSkip };

@@ -4,7 +4,7 @@ const process = require("node:process");
 const { closeAtExit, closeIfOpen, failProcess } = require("./exit.js");
 const { relativePath, testName } = require("./names.js");
 const { nodeOptions } = require("./node-options.js");
-const { canReadTests, collectTests, isTodo } = require("./node-test-internals.js");
+const { canReadTests, collectTests, isTodo, wasSkipped } = require("./node-test-internals.js");
 
 /** @typedef {import("node:test").TestContext} TestContext */
 /** @typedef {import("./ending.js").Ending} Ending */
@@ -47,17 +47,26 @@ function closeWithTest(t, ending) {
   ending.isFollowed = true;
   if (!t.after || isRoot(t)) return closeWithSuite(t, ending);
   ending.print = printerOf(t);
-  // A context does not show that its test was skipped.
-  const skip = t.skip;
-  t.skip = (...reason) => {
-    ending.wasCutShort = () => true;
-    return skip.apply(t, reason);
-  };
+  ending.wasCutShort = watchSkip(t);
   afterTest(t, async (failed) => {
     ending.isFollowed = false;
     await ending.close(failed);
     if (failed) await ending.reportFailure();
   });
+}
+
+/**
+ * A context does not show that its test was skipped.
+ * @param {TestContext} t @returns {() => boolean}
+ */
+function watchSkip(t) {
+  const skip = t.skip;
+  let isSkipped = false;
+  t.skip = (...reason) => {
+    isSkipped = true;
+    return skip.apply(t, reason);
+  };
+  return () => isSkipped || wasSkipped(t);
 }
 
 /**
@@ -78,8 +87,9 @@ function reportSuites() {
 /** @param {TestContext} t @param {Ending} ending */
 function judgeWithTest(t, ending) {
   if (typeof t?.after !== "function") throw new TypeError("attach takes the context of a node:test test");
+  const isSkipped = watchSkip(t);
   afterTest(t, async (failed) => {
-    if (!ending.isClosed) await ending.judge(failed, printerOf(t));
+    if (!ending.isClosed) await ending.judge(failed, printerOf(t), isSkipped());
   });
 }
 

@@ -29,11 +29,11 @@ class World {
 
   /**
    * Every control call of a world passes through here.
-   * @param {string} method @param {string} path @param {unknown} [body]
+   * @param {string} method @param {string} path @param {unknown} [body] @param {Record<string, string>} [headers]
    */
-  async callForText(method, path, body) {
+  async callForText(method, path, body, headers) {
     await this.#sweep.reportFirstFailure();
-    return send(method, `${this.url}/__admin/`, path, this.#adminHeaders, body);
+    return send(method, `${this.url}/__admin/`, path, { ...this.#adminHeaders, ...headers }, body);
   }
 
   async api(method, path, body) {

@@ -46,6 +46,7 @@ public struct Delivery: Sendable, Identifiable {
     package var insideURL: String { addresses?.insideURL(ofSink: url) ?? url }
 
     package var isForSink: Bool { url.contains("/__sink/") }
+    package var sinkName: Substring? { URLParts(url).sinkName }
 
     /// Describes the run that caused a delivery. It is not part of the HTTP request.
     public struct Cause: Sendable {

@@ -50,9 +50,11 @@ package struct WorldAddresses: Sendable {
 
 extension URLParts {
     /// Whether the path is that of a sink in any world.
-    package var isSinkPath: Bool {
+    package var isSinkPath: Bool { sinkName != nil }
+
+    package var sinkName: Substring? {
         let segments = path.split(separator: "/")
         let inWorld = segments.dropFirst(segments.first == "worlds" ? 2 : 0)
-        return inWorld.first == "__sink" && inWorld.count > 1
+        return inWorld.first == "__sink" ? inWorld.dropFirst().first : nil
     }
 }

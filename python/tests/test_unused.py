@@ -72,3 +72,23 @@ def test_the_option_fails_those_tests(fails):
     output = fails(TESTS, "--scheduler0-mock-fail-on-unused", passed=7, errors=4, skipped=1, xfailed=1)
     assert "the fault webhook-twice never took effect: no webhook was sent" in output
     assert 'accept_difference="unused"' in output and "unused set-up in" not in output
+
+
+@pytest.mark.skipif(pytest.version_tuple < (9,), reason="subtests came with pytest 9")
+def test_a_test_that_skips_after_a_passing_subtest_gets_no_note(pytester):
+    pytester.makepyfile(test_app="""
+        import pytest
+
+        def test_skipped(scheduler0_mock, subtests):
+            scheduler0_mock.fault("cut")
+            with subtests.test():
+                pass
+            pytest.skip()
+
+        def test_passed(scheduler0_mock, subtests):
+            scheduler0_mock.fault("stall")
+            with subtests.test():
+                pytest.skip()
+    """)
+    result = pytester.runpytest_subprocess("--scheduler0-mock-fail-on-unused")
+    assert set(re.findall(r"the fault (\w+) never", result.stdout.str())) == {"stall"}

@@ -24,7 +24,7 @@ def api(method, path, body=None, responds=True):
     return send
 
 
-def control(method, path, **body):
+def control(method, path, /, **body):
     return lambda world: world.call(method, path, body or None)
 
 
@@ -32,8 +32,8 @@ def fault(name, **parameters):
     return control("PUT", f"faults/{name}", **parameters)
 
 
-def sink(name, status):
-    return control("PUT", f"sinks/{name}", answers=[{"status": status}])
+def sink(name, *statuses, **fields):
+    return control("PUT", f"sinks/{name}", answers=[{"status": each, **fields} for each in statuses])
 
 
 def stubs(*prompts):
@@ -56,6 +56,11 @@ HOUR, DAY = control("POST", "clock/advance", by="PT1H"), control("POST", "clock/
 END, RESET = control("DELETE", "faults"), lambda world: world.reset()
 OUTCOMES = control("PUT", "executors/456/outcomes", outcomes=[{"result": "failure"}])
 ASK = api("POST", "ai/prompt", {"prompt": "Remind me every day at 9am"})
+ASK_OTHER = api("POST", "ai/prompt", {"prompt": "Send the report every day at 9am"})
+TABLE = stubs("Pay*", "Remind me*", "Call*")
+FORWARD = control("PUT", "forwarding", to="http://127.0.0.1:1", path="/hook")  # No job runs after it.
+AUDIT = api("POST", "executors", {
+    "name": "audit", "type": "webhook_url", "webhookUrl": "/__sink/audit", "webhookMethod": "POST", "createdBy": "me"})
 FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "trigger": "cron", "hour": 8})
 
 
@@ -84,7 +89,22 @@ FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "tri
     ([sink("quikstart", 500), CREATE, DAY],
      "it received nothing after it was set up; the sinks that did are quickstart"),
     ([sink("quickstart", 500), sink("quickstart", 200), CREATE, DAY], "list them in one call"),
-    ([stubs("Remind us*", "Remind me*"), ASK], 'the prompts were "Remind me every day at 9am"'),
+    ([sink("quickstart", 204, 500)], "no sink received anything"),
+    ([sink("quickstart", 204, delay="PT1S")], "no sink received anything"),
+    ([control("PUT", "executors/456/outcomes", outcomes=[{"result": "success", "delay": "PT1S"}])],
+     "no scheduled run"),
+    ([control("PUT", "executors/456/outcomes", outcomes=[], then="timeout")], "no scheduled run"),
+    ([control("PUT", "functions/app:tea", delay="PT1S")], "no function was called"),
+    ([FORWARD, sink("quickstart", 500), HOUR], "webhooks are forwarded to the application"),
+    ([FORWARD, AUDIT, sink("audit", 500), HOUR], "after it was set up; the clock went"),
+    ([TABLE], "shared set-up belongs in a seed"),
+    ([ASK, TABLE], "no prompt was answered after it was set up"),
+    ([TABLE, control("DELETE", "prompts")], "between its set-up and its end"),
+    ([TABLE, ASK_OTHER], 'the prompts were "Send the report every day at 9am"'),
+    ([TABLE, ASK, ASK_OTHER], 'the prompts were "Send the report every day at 9am"'),
+    ([stubs("Remind*", "Remind me*", "Pay*"), ASK], '"Remind me*" never took effect: an earlier stub answered'),
+    ([stubs("*9am", "Remind me*"), ASK], "an earlier stub answered"),
+    ([TABLE, stubs("Send*"), ASK, ASK_OTHER], '"Remind me*" never took effect: a later call replaced it'),
     ([control("PUT", "functions/app:tee", result="raises"), FLASK_JOB, DAY], "the calls were of app:tea"),
     ([stubs("Send with password=hunter2hunter2")], "password=***"),
 ])
@@ -111,6 +131,14 @@ def test_the_note_gives_the_reason(scheduler0_mock, steps, reason):
     [OUTCOMES, api("POST", "executors/456/test-invoke", {})],
     [control("PUT", "executors/456/outcomes", outcomes=[], then="failure"), CREATE, DAY],
     [sink("quickstart", 500), CREATE, DAY, sink("quickstart", 200)],
+    [sink("quickstart", 204)],
+    [sink("quickstart", 204), sink("quickstart", 500), CREATE, DAY],
+    [control("PUT", "executors/456/outcomes", outcomes=[{"result": "success"}])],
+    [control("PUT", "functions/app:tea", result="success")],
+    [TABLE, ASK],
+    [TABLE, ASK, control("DELETE", "prompts")],
+    [TABLE, stubs("Remind*"), ASK],
+    [stubs("Remind me*", "Remind*", "*"), ASK],
     [stubs("Remind me*"), ASK, stubs("Remind me*")],
     [control("PUT", "functions/app:tea", result="missing"), FLASK_JOB,
      control("PUT", "functions/app:tea", result="success")],

@@ -1,5 +1,6 @@
 """The Go package with testify, goleak and synctest, in suites, and in tests that hang or panic."""
 
+import json
 import shutil
 
 import pytest
@@ -29,6 +30,13 @@ def go_test(tmp_path_factory):
 def test_no_goroutine_is_left(go_test):
     code, output = go_test("TestPasses")
     assert (code, list(go_results(output))) == (0, ["TestPasses"]), output
+
+
+def test_a_parallel_tests_note_is_listed_under_that_test(go_test):
+    flags = ["-test.v", "-test.run=TestUnusedInParallel", "-test.parallel=2"]
+    events = map(json.loads, succeed(go_test.folder, "go", "tool", "test2json", "./runners.test", *flags).splitlines())
+    noted = [each["Test"] for each in events if "never took effect" in each.get("Output", "")]
+    assert noted == ["TestUnusedInParallel/unused"]
 
 
 def test_a_handlers_failures_are_in_the_report(go_test):

@@ -62,6 +62,11 @@ def test_only_a_passing_test_is_told_of_unused_set_up(project, runner):
     assert re.findall(r"unused: the fault (\w+)", output) == ["stall"], output
 
 
+def test_a_skip_excuses_only_its_own_tests_set_up(project, node):
+    _, output = run(project, node, "--test", "skips.js")
+    assert re.findall(r"unused: the fault (\w+)", output) == ["reset", "stall"], output
+
+
 @pytest.mark.parametrize("style", ["attached", "closed", "left open", "file"])
 def test_a_suites_world_has_its_options(project, node, style):
     command = [node, "--test", "--test-reporter=tap", "suites.js"]

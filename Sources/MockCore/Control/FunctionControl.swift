@@ -14,10 +14,9 @@ package enum FunctionControl {
     package static func setFunction(_ request: ControlRequest) throws -> HTTPResponse {
         let behaviour = FunctionBehaviour(request.body)
         return try request.access { db in
-            let isUndoing =
-                behaviour.json == FunctionBehaviour.usual.json && request.world.flask.behaviours[request.name] != nil
+            let onlySucceeds = behaviour.result == .success && behaviour.delay == .zero
             try request.world.flask.setFunction(request.name, behaviour, db)
-            request.expectEffect(of: .function(request.name), at: .functionCall, isUndoing: isUndoing)
+            request.expectEffect(of: .function(request.name), at: .functionCall, onlySucceeds: onlySucceeds)
             return try overview(request, db)
         }
     }

@@ -12,8 +12,8 @@ package enum OutcomeControl {
             request.scheduler0.hasScripts = true
             var rule = FaultRule()
             rule.place[.executor] = .int(request.id)
-            let isUndoing = request.body.list("outcomes").isEmpty && request.body.text("then") == "live"
-            request.expectEffect(of: .outcomes(executor: request.id), at: .run, rule: rule, isUndoing: isUndoing)
+            let onlySucceeds = OutcomeScript.onlySucceeds(request.body)
+            request.expectEffect(of: .outcomes(executor: request.id), at: .run, rule: rule, onlySucceeds: onlySucceeds)
         }
     }
 

@@ -1,5 +1,5 @@
 import CivilTime
-import WireJSON
+package import WireJSON
 
 /// Handles `/sinks/<name>`, which lists a sink's requests and scripts its responses.
 package enum SinkControl {
@@ -9,14 +9,13 @@ package enum SinkControl {
 
     package static func setSinkAnswers(_ request: ControlRequest) throws -> HandlerResult {
         try request.access { db in
-            let answers = request.body.list("answers")
-            let isUsual = answers.allSatisfy { $0.number("status") ?? 200 == 200 && $0.span("delay") ?? .zero == .zero }
-            let hasScript = try db.count("SELECT COUNT(*) FROM sinks WHERE name = ?", [request.name]) > 0
+            let onlySucceeds = request.body.list("answers").allSatisfy {
+                (200..<300).contains($0.number("status") ?? 200) && $0.span("delay") ?? .zero == .zero
+            }
             try db.run(
                 "INSERT OR REPLACE INTO sinks (name, answers, position) VALUES (?, ?, 0)",
                 [request.name, (request.body.json["answers"] ?? []).text])
-            request.expectEffect(
-                of: .sink(request.name), at: .sinkRequest, isUndoing: answers.isEmpty || isUsual && hasScript)
+            request.expectEffect(of: .sink(request.name), at: .sinkRequest, onlySucceeds: onlySucceeds)
             return try overview(request, db)
         }
     }
@@ -41,11 +40,19 @@ package enum SinkControl {
         let query = ListQuery(request.parameters)
         let total = try db.count(
             "SELECT COUNT(*) FROM sink_requests WHERE sink = ? AND id > ?", [request.name, query.since ?? 0])
-        let received = try db.all(
+        let received = try requests(at: request.name, since: query.since, limit: query.limit, db)
+        var sink: JSONObject = ["name": .string(request.name), "total": .int(total), "received": .array(received)]
+        if let evicted = request.world.sinkUsage?.evicted[request.name] { sink["evicted"] = .int(evicted) }
+        return query.result(total: Int(total), .object(sink))
+    }
+
+    /// Returns the first requests after the ID `since`, or without that the latest ones. The oldest comes first.
+    fileprivate static func requests(at sink: String, since: Int64?, limit: Int, _ db: Database) throws -> [JSON] {
+        let rows = try db.all(
             """
             SELECT \(columns) FROM sink_requests
-            WHERE sink = ? AND id > ? ORDER BY id \(query.since == nil ? "DESC" : "ASC") LIMIT ?
-            """, [request.name, query.since ?? 0, query.limit]
+            WHERE sink = ? AND id > ? ORDER BY id \(since == nil ? "DESC" : "ASC") LIMIT ?
+            """, [sink, since ?? 0, limit]
         ) { row -> JSON in
             let row = row.named(Column.self)
             return [
@@ -55,11 +62,13 @@ package enum SinkControl {
                 "body": .string(row[.body]),
             ]
         }
-        var sink: JSONObject = [
-            "name": .string(request.name), "total": .int(total),
-            "received": .array(query.since == nil ? received.reversed() : received),
-        ]
-        if let evicted = request.world.sinkUsage?.evicted[request.name] { sink["evicted"] = .int(evicted) }
-        return query.result(total: Int(total), .object(sink))
+        return since == nil ? rows.reversed() : rows
+    }
+}
+
+extension World {
+    /// All requests that a sink holds, as `GET /__admin/sinks/<name>` lists them.
+    package func requests(atSink name: String) throws -> [JSON] {
+        try engine.store.access { db in try SinkControl.requests(at: name, since: 0, limit: .max, db) }
     }
 }

@@ -5,6 +5,8 @@ extension World {
     /// Returns what control calls have set up since the last call, and what has never taken effect.
     package func takeUnusedSetUps() -> [UnusedSetUp] { engine.setUps.take() }
 
+    package func noteEndOfTest(wasSkipped: Bool) { engine.setUps.noteEndOfTest(wasSkipped: wasSkipped) }
+
     /// Says that these faults need not take effect.
     package func excuse(faults names: [String]) { for name in names { engine.setUps.use(.fault(name)) } }
 }
@@ -12,12 +14,12 @@ extension World {
 extension ControlRequest {
     /// Notes that this call has set up a script or a stub.
     ///
-    /// - Parameter isUndoing: Whether it only brings the usual behaviour back, which need not take effect.
+    /// - Parameter onlySucceeds: Whether it has no failure and no delay. That is no edge case, and need not take effect.
     func expectEffect(
         of subject: UnusedSetUp.Subject, at occasion: UnusedSetUp.Occasion, rule: FaultRule? = nil,
-        isUndoing: Bool = false
+        onlySucceeds: Bool = false
     ) {
-        if isUndoing { return engine.setUps.replace(subject) }
+        if onlySucceeds { return engine.setUps.replace(subject) }
         engine.setUps.add(
             UnusedSetUp(subject, setting: body.json, awaiting: occasion, rule: rule, since: engine.clock.latest))
     }

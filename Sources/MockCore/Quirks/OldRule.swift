@@ -1,6 +1,6 @@
 /// A rule that a release has corrected, and on which any later response can depend. The replay of an older recording
 /// still follows it, so that the whole recording is compared and `--serve` shows the world as it was.
-enum OldRule {
+package enum OldRule {
     /// A fault applied to a CORS preflight as to any other request.
     case faultsApplyToPreflights
     /// The fault `status` chose its documented body from the examples of both profiles.
@@ -45,6 +45,10 @@ enum OldRule {
     case fewerStrictBodies
     /// No webhook named a manual run as its previous run.
     case manualRunsAreNotPrevious
+    /// A webhook sent its copies to a sink without waiting for those of earlier webhooks.
+    case copiesAreSentTogether
+    /// Webhooks that reached a sink over HTTP, or that a fault ended, were under way together.
+    case indirectWebhooksTakeNoTurns
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -60,6 +64,8 @@ enum OldRule {
         case .quirksAsFirstRecorded, .jobsEndWithTheirLastRun: 6
         case .workersReportsUnnoticed, .fewerStrictBodies: 7
         case .manualRunsAreNotPrevious: 9
+        case .copiesAreSentTogether: 11
+        case .indirectWebhooksTakeNoTurns: 12
         }
     }
 }

@@ -32,12 +32,29 @@ extension World {
 
     /// Whether the webhooks of any executor, even a deleted one, go to the target of `PUT forwarding`.
     package var hasForwardedExecutor: Bool {
+        webhookExecutors.contains { scheduler0.webhookDestination(of: $0).isForwarded }
+    }
+
+    /// Whether all webhooks that are meant for this sink go to the target of `PUT forwarding` instead.
+    package func isForwarded(sink name: String) -> Bool {
+        let executors = webhookExecutors.filter { URLParts(engine.absolute($0.webhookURL)).sinkName == name[...] }
+        return !executors.isEmpty && executors.allSatisfy { scheduler0.webhookDestination(of: $0).isForwarded }
+    }
+
+    private var webhookExecutors: [StoredExecutor] {
         let query = "SELECT \(StoredExecutor.columns) FROM executors"
         let executors = engine.readForHint("the executors") { db in try db.all(query, [], StoredExecutor.init) }
-        return (executors ?? []).contains {
-            $0.type == .webhookURL && scheduler0.webhookDestination(of: $0).isForwarded
-        }
+        return (executors ?? []).filter { $0.type == .webhookURL }
     }
+
+    /// Whether a webhook's URL is that of a sink of this world, with any login and query.
+    package func isForOwnSink(_ delivery: Delivery) -> Bool {
+        guard !delivery.isForwarded else { return false }
+        let (url, sinks) = (URLParts(delivery.insideURL), URLParts(baseURL + "/__sink/"))
+        return url.hostAndPort == sinks.hostAndPort && url.path.hasPrefix(sinks.path)
+    }
+
+    package func usesOldRule(_ rule: OldRule) -> Bool { options.usesOldRule(rule) }
 
     /// Records the `Host` that a client used to reach this world. It survives a reset.
     package func noteAddress(host: String?) {

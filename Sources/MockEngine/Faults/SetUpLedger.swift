@@ -3,17 +3,13 @@ import WireJSON
 
 /// Keeps each set-up until it takes effect, for the verdict of a test. It is not stored, and outlasts a reset.
 package struct SetUpLedger: Sendable {
-    package private(set) var unused: [UnusedSetUp] = []
+    package internal(set) var unused: [UnusedSetUp] = []
 
     /// A world that belongs to no test is never asked for its entries.
     private static let limit = 100
 
     package mutating func add(_ new: UnusedSetUp) {
-        // Repeating a set-up loses nothing, unless both were meant to be on and to apply a number of times.
-        unused.removeAll {
-            $0.subject == new.subject && $0.setting == new.setting
-                && ($0.end == .reset || $0.end == nil && $0.rule?.times == nil)
-        }
+        unused.removeAll { $0.isMerelyRepeated(by: new) }
         replace(new.subject)
         if unused.count < Self.limit { unused.append(new) }
     }
@@ -34,7 +30,13 @@ package struct SetUpLedger: Sendable {
         unused.removeAll { $0.subject == subject && !$0.isSuperseded }
     }
 
-    package mutating func take() -> [UnusedSetUp] { exchange(&unused, with: []) }
+    package mutating func take() -> [UnusedSetUp] { exchange(&unused, with: []).filter { !$0.isSpareRow } }
+
+    /// Notes the end of a test in a shared world. What a skipped test has set up need not take effect.
+    package mutating func noteEndOfTest(wasSkipped: Bool) {
+        if wasSkipped { unused.removeAll { !$0.isOfEarlierTest } }
+        for index in unused.indices { unused[index].isOfEarlierTest = true }
+    }
 
     func awaits(_ occasion: UnusedSetUp.Occasion) -> Bool {
         unused.contains { $0.occasion == occasion && $0.end == nil }
@@ -46,7 +48,7 @@ package struct SetUpLedger: Sendable {
 
     mutating func noteApplication(of fault: String) {
         use(.fault(fault))
-        changeCurrent { $0.rivals.add(fault) }
+        changeCurrent { $0.otherFaults.add(fault) }
     }
 
     /// Notes that the world's state has been replaced, and now has these faults.
@@ -74,7 +76,7 @@ extension Engine {
     ) {
         guard setUps.awaits(occasion) else { return }
         let (text, now) = (text(), clock.now)
-        faults.ledger.changeCurrent { if $0.occasion == occasion { $0.see(text, properties, at: now) } }
+        faults.ledger.changeCurrent { if $0.occasion == occasion { $0.noteEvent(text, properties, at: now) } }
     }
 
     /// Shows a run or a webhook, as in `job 7 of executor 456`.

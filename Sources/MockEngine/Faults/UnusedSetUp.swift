@@ -25,6 +25,8 @@ package struct UnusedSetUp: Sendable {
         package private(set) var texts: [String] = []
         package private(set) var hasMore = false
 
+        package var isEmpty: Bool { texts.isEmpty }
+
         mutating func add(_ text: String) {
             guard !texts.contains(text) else { return }
             if texts.count < 4 { texts.append(text) } else { hasMore = true }
@@ -40,17 +42,21 @@ package struct UnusedSetUp: Sendable {
     package internal(set) var end: End?
     /// Whether the subject has been set up again, so that a later effect is not this one's.
     var isSuperseded = false
+    /// Whether it is the stub of a prompt, and another stub of its table has answered.
+    var isInUsedTable = false
+    /// Whether a test has passed in its shared world since it was set up.
+    var isOfEarlierTest = false
 
-    /// The occasions that did not fit its rule.
-    package private(set) var others = Examples()
-    /// The occasions that did.
-    package private(set) var fitting = Examples()
-    /// The occasions that would have, but came after its duration.
-    package private(set) var late = Examples()
+    /// The events of its occasion that did not match its rule or its name.
+    package internal(set) var otherEvents = Examples()
+    /// The events that matched, and on which it still had no effect.
+    package internal(set) var matchingEvents = Examples()
+    /// The events that would have matched, but came after its duration or, for a prompt's stub, after its end.
+    package internal(set) var lateEvents = Examples()
     /// The number of matches that its `after` or `every` has skipped.
     package internal(set) var skipped: Int64 = 0
     /// The other faults that have applied meanwhile.
-    package internal(set) var rivals = Examples()
+    package internal(set) var otherFaults = Examples()
 
     package init(_ subject: Subject, setting: JSON, awaiting occasion: Occasion, rule: FaultRule? = nil, since: Instant)
     {
@@ -61,8 +67,15 @@ package struct UnusedSetUp: Sendable {
         self.since = since
     }
 
-    mutating func see(_ text: String, _ properties: FaultSubject, at now: Instant) {
-        guard let rule, rule.matches(properties) else { return others.add(text) }
-        if let lasts = rule.lasts, now >= since + lasts { late.add(text) } else { fitting.add(text) }
+    /// Whether `new` is the same set-up and loses nothing of this one. It does lose something if both were meant to be
+    /// on, and each to apply a number of times.
+    func isMerelyRepeated(by new: UnusedSetUp) -> Bool {
+        guard subject == new.subject, setting == new.setting else { return false }
+        return end == .reset || end == nil && rule?.times == nil
+    }
+
+    mutating func noteEvent(_ text: String, _ properties: FaultSubject, at now: Instant) {
+        guard let rule, rule.matches(properties) else { return otherEvents.add(text) }
+        if let lasts = rule.lasts, now >= since + lasts { lateEvents.add(text) } else { matchingEvents.add(text) }
     }
 }

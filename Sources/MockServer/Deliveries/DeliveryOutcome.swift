@@ -70,14 +70,19 @@ extension Delivered {
         do {
             let delay = min(handed.delay, Delivery.timeLimit)
             if handed.takesRealTime, delay > .zero { try await Task.sleep(for: delay.duration) }
-            let response = handed.response
-            self =
-                handed.delay < Delivery.timeLimit
-                ? Delivered(
-                    outcome: .answered(status: response.status), headers: response.headers, body: response.bodyBytes())
-                : Delivered(outcome: .timedOut)
+            self.init(withoutWaiting: handed)
         } catch {
             self.init(outcome: .cancelled)
+        }
+    }
+
+    init(withoutWaiting handed: SinkResponse) {
+        let response = handed.response
+        if handed.delay < Delivery.timeLimit {
+            self.init(
+                outcome: .answered(status: response.status), headers: response.headers, body: response.bodyBytes())
+        } else {
+            self.init(outcome: .timedOut)
         }
     }
 }

@@ -25,6 +25,8 @@ struct DeliveryQueue {
 
     /// The key is the whole URL, because a server may hang at one path and work at another.
     private var receivers: [String: Receiver] = [:]
+    /// Those of the receivers that are sinks.
+    private var sinks: Set<String> = []
     /// The deliveries that can start now.
     private var ready = CircularBuffer<Delivery>()
     private var open: [Delivery.ID: Open] = [:]
@@ -33,12 +35,17 @@ struct DeliveryQueue {
 
     var openCount: Int { open.count }
 
+    /// How many deliveries each of this many receivers gets at once.
+    static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }
+
     private static func receiver(of delivery: Delivery) -> String { delivery.isInProcess ? inProcess : delivery.url }
 
     mutating func append(_ deliveries: [Delivery]) {
         for delivery in deliveries {
-            receivers[Self.receiver(of: delivery), default: Receiver()].waiting.append(delivery)
-            callNext(at: Self.receiver(of: delivery))
+            let receiver = Self.receiver(of: delivery)
+            if receivers[receiver] == nil, !delivery.isForwarded, delivery.isForSink { sinks.insert(receiver) }
+            receivers[receiver, default: Receiver()].waiting.append(delivery)
+            callNext(at: receiver)
         }
     }
 
@@ -56,12 +63,16 @@ struct DeliveryQueue {
     private mutating func makeRoom(at receiver: String) {
         receivers[receiver]?.underWay -= 1
         callNext(at: receiver)
-        if receivers[receiver]?.underWay == 0 { receivers[receiver] = nil }
+        if receivers[receiver]?.underWay == 0 {
+            receivers[receiver] = nil
+            sinks.remove(receiver)
+        }
     }
 
     private mutating func callNext(at receiver: String) {
-        let largest = receiver == Self.inProcess ? 1 : Self.largestShare
-        let share = max(1, min(largest, Self.allShares / max(1, receivers.count)))
+        // The order at a sink must not depend on how soon an application responds.
+        let count = sinks.contains(receiver) ? sinks.count : receivers.count
+        let share = receiver == Self.inProcess ? 1 : Self.share(among: count)
         // Several can start at once, because the share grows when other receivers have finished.
         while receivers[receiver, default: Receiver()].underWay < share,
             let next = receivers[receiver]?.waiting.popFirst()

@@ -4,30 +4,43 @@ import MockCore
 /// Sends the copies of a webhook that a fault adds. It lives inside the world's actor.
 final class ExtraWebhooks {
     private let clock: WallClock
-    let order = CopyOrder()
+    let order = SinkOrder()
 
     init(clock: WallClock) { self.clock = clock }
 
     /// Sends a webhook, and the copies that its fault asks for.
-    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, through world: isolated WorldActor) async
-        -> Delivered
-    {
+    ///
+    /// - Parameter ticket: The webhook's ticket in `order`, whose turn has come.
+    func deliver(
+        _ delivery: Delivery, sinkResponse: SinkResponse?, ticket: SinkOrder.Ticket? = nil,
+        through world: isolated WorldActor
+    ) async -> Delivered {
         let generation = world.turn.world.generation
-        if delivery.copies != nil { await order.awaitTurn(delivery.id, in: world) }
-        if delivery.copies == .overlapping { return await overlap(delivery, sinkResponse, through: world) }
+        if delivery.copies == .overlapping {
+            await order.yield(ticket, in: world)
+            if world.turn.hasDropped(delivery, since: generation) { return Delivered(outcome: .cancelled) }
+            let delivered = await overlap(delivery, sinkResponse, through: world)
+            // It has made two requests.
+            await order.yield(ticket, in: world)
+            await order.yield(ticket, in: world)
+            return delivered
+        }
         if delivery.copies == .forged {
             for secret in ["not-the-secret", nil] {
-                if secret == nil { await order.awaitNextTurn(delivery.id, in: world) }
                 let forgery = delivery.setting(Delivery.secretHeader, to: secret)
                 let forged = await sendCopy(of: forgery, through: world)
+                await order.yield(ticket, in: world)
+                if secret != nil, !forged.outcome.succeeded { await order.yieldToCopiers(ticket, in: world) }
                 if world.turn.hasDropped(delivery, since: generation) { return forged }
                 if forged.outcome.succeeded { break }
             }
         }
         let delivered = await world.send(delivery, sinkResponse: sinkResponse)
+        await order.yield(ticket, in: world)
         let isRepeated = delivery.copies == .repeated && delivered.outcome.succeeded
         if isRepeated, !world.turn.hasDropped(delivery, since: generation) {
             _ = await sendCopy(of: delivery, through: world)
+            await order.yield(ticket, in: world)
         }
         return delivered
     }

@@ -30,25 +30,10 @@ enum BodyComparison {
     static func differences(recorded: [UInt8], replayed: [UInt8]) -> [BodyDifference] {
         guard recorded != replayed else { return [] }
         let texts = [recorded, replayed].map { JSON.string(String(decoding: $0, as: UTF8.self)) }
-        return differences(texts[0], texts[1], at: [])
+        return differences(texts[0], texts[1])
     }
 
-    /// Whether both bodies list a sink's requests, and differ at most in the order of those of one instant.
-    static func haveSameSinkRequests(_ recorded: [UInt8], _ replayed: [UInt8]) -> Bool {
-        func sorted(_ body: [UInt8]) -> JSON? {
-            guard var sink = (try? JSON.parse(body))?.objectValue, let rows = sink["received"]?.arrayValue else {
-                return .none
-            }
-            let unnumbered = rows.map { JSON.object(JSONObject(($0.objectValue ?? [:]).filter { $0.key != "id" })) }
-            func key(_ row: JSON) -> (String, String) { (row.plainText("at"), row.plainText("body")) }
-            sink["received"] = .array(unnumbered.sorted { key($0) < key($1) })
-            return .object(sink)
-        }
-        guard let old = sorted(recorded), let new = sorted(replayed) else { return false }
-        return differences(old, new, at: []).isEmpty
-    }
-
-    private static func differences(_ recorded: JSON?, _ replayed: JSON?, at path: [String]) -> [BodyDifference] {
+    static func differences(_ recorded: JSON?, _ replayed: JSON?, at path: [String] = []) -> [BodyDifference] {
         if CallStack.isLow { return CallStack.extended { differences(recorded, replayed, at: path) } }
         guard recorded != replayed else { return [] }
         switch (recorded, replayed) {

@@ -7,6 +7,7 @@ import Synchronization
 final class ReplayClient: DeliveryClient, WorldObserver {
     private struct State {
         var isReplaying: Bool
+        var variedOrder: VariedOrder
         var webhooks: [Delivery.ID: (body: [UInt8], waiter: CheckedContinuation<Delivered, Never>)] = [:]
         var returning = 0
         var requestsBegun = 0
@@ -16,8 +17,13 @@ final class ReplayClient: DeliveryClient, WorldObserver {
 
     private let state: Mutex<State>
 
-    init(isReplaying: Bool) { state = Mutex(State(isReplaying: isReplaying)) }
+    /// - Parameter recording: Nil for a world that replays nothing, in a server that does.
+    init(of recording: Recording?) {
+        let order = VariedOrder(revision: recording?.revision ?? Recording.revision)
+        state = Mutex(State(isReplaying: recording != nil, variedOrder: order))
+    }
 
+    var variedOrder: VariedOrder { state.withLock(\.variedOrder) }
     var requestsBegun: Int { state.withLock(\.requestsBegun) }
     /// Webhooks that wait for their recorded outcome.
     var waitingCount: Int { state.withLock(\.webhooks.count) }
@@ -60,8 +66,14 @@ final class ReplayClient: DeliveryClient, WorldObserver {
     func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         switch input.kind {
         case .api, .control, .sink: state.withLock { $0.requestsBegun += 1 }
-        case .webhook, .tick: break
+        case .webhook(let delivery): state.withLock { $0.variedOrder.noteStep(delivery) }
+        case .tick: break
         }
+    }
+
+    func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {
+        let isLast = !turn.deliveryNumbers.hasOpen
+        state.withLock { $0.variedOrder.note(completed, isLast: isLast) }
     }
 
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {

@@ -1,3 +1,4 @@
+import MockCore
 import WireJSON
 
 /// Decides which differences fail a replay. In a recording of an older release, intended changes are only noted.
@@ -17,20 +18,24 @@ package struct ReplayVerdict: Sendable {
     package private(set) var failure: String?
     /// The number of steps that were replayed, if a correction ended the replay early.
     package private(set) var endedAfter: Int?
+    /// The numbers of the steps that list a sink's requests in another order than an older release did.
+    package private(set) var reorderedSteps: [Int] = []
+    /// The numbers of the steps that show other results of runs, which may follow from such an order.
+    package private(set) var stepsWithOtherResults: [Int] = []
 
     private let steps: [Recording.Step]
     let isOlder: Bool
-    /// Before revision 12, a sink got the copies that a fault adds in any order.
-    private let hasUnorderedCopies: Bool
+    private let variedOrder: @Sendable () -> VariedOrder
     private let corrections: [Correction]
     private var noted: [Note] = []
     /// The first step whose status was corrected.
     private var divergence: Int?
+    private var hasUnmatchedWebhook = false
 
-    init(of recording: Recording) {
+    init(of recording: Recording, variedOrder: @escaping @Sendable () -> VariedOrder) {
         steps = recording.steps
         isOlder = recording.revision < Recording.revision
-        hasUnorderedCopies = recording.revision < 12
+        self.variedOrder = variedOrder
         corrections = (Correction.all + Correction.ofPrompts(in: steps)).filter { recording.revision < $0.revision }
     }
 
@@ -53,9 +58,18 @@ package struct ReplayVerdict: Sendable {
     }
 
     /// Compares a response of the step at `index`; returns a difference that is not intended.
-    mutating func compare(_ index: Int, recorded: Recording.Response, status: Int, body: [UInt8]) -> String? {
+    mutating func compare(_ index: Int, recorded: Recording.Response, replayed: HTTPResponse, in world: World)
+        -> String?
+    {
+        let status = replayed.status
         guard case .answered(let old) = recorded.outcome, old != status else {
-            return compare(index, recorded: recorded.body, replayed: body)
+            return compare(index, recorded: recorded.body, replayed: replayed.recordedBody, in: world)
+        }
+        if case .request(.sink, let call) = steps[index].action,
+            URLParts(call.path).sinkName.map(variedOrder().hasRace) == true
+        {
+            stepsWithOtherResults.append(index + 1)
+            return nil
         }
         let difference = "the status is \(status), but \(old) was recorded"
         if let reason = reason(index, where: { $0.place == .response }) {
@@ -72,23 +86,46 @@ package struct ReplayVerdict: Sendable {
     }
 
     /// Compares a body of the step at `index`; returns the first difference that is not intended.
-    mutating func compare(_ index: Int, recorded: [UInt8], replayed: [UInt8]) -> String? {
+    mutating func compare(_ index: Int, recorded: [UInt8], replayed: [UInt8], in world: World) -> String? {
         // A recording has a seed as JSON and may have no labels: see `Recording+Secrets.swift`.
         let action = steps[index].action
         guard !action.loadsSeed else { return nil }
         let differences = BodyComparison.differences(recorded: recorded, replayed: replayed)
-        if let first = differences.first, hasUnorderedCopies, BodyComparison.haveSameSinkRequests(recorded, replayed) {
-            note(index, first.description, "a sink now gets the webhooks of one instant in a fixed order")
-            return nil
-        }
         for difference in differences {
             if action.listsJobs, difference.path.dropFirst(2) == ["label"] { continue }
             // A recording has a webhook's final response, but not the redirects that led to it.
             if action.resendsWebhook, difference.path == ["redirect"] { continue }
-            guard isOlder, let reason = reason(for: difference, index) else { return difference.description }
+            guard isOlder, let reason = reason(for: difference, index) else {
+                if action.listsSink {
+                    let sink = SinkComparison(recorded: recorded, replayed: replayed, in: world)
+                    if let sink, excuseByOrder(sink, index) { return nil }
+                } else if variedOrder().affectsResults, action.canShowOtherResults(differences) {
+                    stepsWithOtherResults.append(index + 1)
+                    return nil
+                }
+                if case .webhook = action, difference.path == ["job", "id"] { hasUnmatchedWebhook = true }
+                return difference.description
+            }
             note(index, difference.description, reason, field: difference.path.last { Int($0) == nil })
         }
         return nil
+    }
+
+    /// Notes that the world and the recording do not have the same webhook next, and returns that difference.
+    mutating func unmatchedWebhook(_ difference: String) -> String {
+        hasUnmatchedWebhook = true
+        return difference
+    }
+
+    private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int) -> Bool {
+        let order = variedOrder()
+        if sink.differsOnly(in: order) {
+            reorderedSteps.append(index + 1)
+            return true
+        }
+        guard order.affectsResults, sink.differsOnlyInResults else { return false }
+        stepsWithOtherResults.append(index + 1)
+        return true
     }
 
     /// Records the difference that ends the replay at step `index`, after `begun` steps have begun. It is a failure
@@ -99,7 +136,9 @@ package struct ReplayVerdict: Sendable {
                 ? "this may follow from step \(step + 1)"
                 : reason(step) { $0.place == .laterSteps }.map { "this may follow from step \(step + 1): \($0)" }
         }
-        guard let cause = causes.first else {
+        let hasOtherRetries = hasUnmatchedWebhook && variedOrder().affectsRetries
+        let retries = hasOtherRetries ? "other runs were retried, because the order of webhooks at a sink varied" : nil
+        guard let cause = causes.first ?? retries else {
             failure = "\(place(index)): \(difference)"
             return
         }
@@ -142,6 +181,22 @@ package struct ReplayVerdict: Sendable {
 }
 
 extension Recording.Action {
+    /// The resources of the control API and of Scheduler0 that show or count the results of runs.
+    private static let resourcesWithResults: Set<Substring> = [
+        "accounts", "clock", "cluster", "deliveries", "executions", "executions-summary", "executions-totals", "faults",
+        "healthcheck", "jobs", "schedule", "snapshots",
+    ]
+
+    fileprivate func canShowOtherResults(_ differences: [BodyDifference]) -> Bool {
+        guard case .request(_, let call) = self else { return differences.allSatisfy(\.dependsOnResults) }
+        let resource = call.path.trimmingPrefix("/api/v1").split(separator: "/").first
+        return resource.map(Self.resourcesWithResults.contains) == true
+    }
+
+    fileprivate var listsSink: Bool {
+        if case .request(.control, let call) = self { call.path.hasPrefix("/sinks/") } else { false }
+    }
+
     fileprivate var resendsWebhook: Bool {
         guard case .request(.control, let call) = self else { return false }
         return call.method == "POST" && call.path.hasPrefix("/deliveries/") && call.path.hasSuffix("/send")

@@ -27,7 +27,7 @@ struct Replayer {
     init?(_ recording: Recording, _ router: Router) {
         guard let world = router.worlds.find(.default), let client = world.replay else { return nil }
         self.recording = recording
-        verdict = ReplayVerdict(of: recording)
+        verdict = ReplayVerdict(of: recording) { client.variedOrder }
         self.router = router
         self.world = world
         self.client = client
@@ -79,9 +79,11 @@ struct Replayer {
         case .webhook(let id, _, let body):
             if !actor.turn.world.isClockFrozen { tick(actor) }
             await wait(actor) { client.body(ofWaiting: id) != nil }
-            guard let sent = client.body(ofWaiting: id) else { return "the webhook was not sent" }
+            guard let sent = client.body(ofWaiting: id) else {
+                return verdict.unmatchedWebhook("the webhook was not sent")
+            }
             openWebhooks.insert(id)
-            return verdict.compare(index, recorded: body, replayed: sent)
+            return verdict.compare(index, recorded: body, replayed: sent, in: actor.turn.world)
         case .request(let target, var call):
             if verdict.isOlder { call.recordedResponse = step.response?.body }
             // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
@@ -123,11 +125,11 @@ struct Replayer {
             let pending = requests[index]?.pending
             await wait(actor) { pending?.isDone != false }
             guard let response = pending?.response.withLock({ $0 }) else {
-                return "no response; the call waits for a webhook that was not recorded"
+                return verdict.unmatchedWebhook("no response; the call waits for a webhook that was not recorded")
             }
             requests[index] = nil
             if step.isContinued { return nil }
-            return verdict.compare(index, recorded: recorded, status: response.status, body: response.recordedBody)
+            return verdict.compare(index, recorded: recorded, replayed: response, in: actor.turn.world)
         }
     }
 

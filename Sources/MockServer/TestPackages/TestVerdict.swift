@@ -32,8 +32,10 @@ enum TestVerdict {
 
         // In a shared world, a later test may still use the set-up.
         let isOver = !isUnfinished && !(hasPassed && body.flag("continues"))
+        let wasSkipped = context.headers["X-Mock-Outcome"] == "skipped"
         let (now, missingPath, notes) = await world.withTurn { turn in
-            (
+            if hasPassed { turn.world.noteEndOfTest(wasSkipped: wasSkipped) }
+            return (
                 turn.now, isUnfinished ? nil : world.missingPath.takeWarning(in: turn.observed),
                 isOver ? UnusedNote.take(from: world, in: turn) : []
             )

@@ -30,14 +30,16 @@ struct UnusedNote: Sendable {
         guard !unused.isEmpty, let setUp = try? world.test.setUp(), setUp.expectsEffects else { return [] }
         // A sweep's variant can keep a test from reaching its own edge case.
         if world.sweep.hasVariant { return [] }
+        let tables = Dictionary(grouping: unused.filter(\.isTableRow)) { $0.reason(in: turn).kind + $0.period }
+        let notes = unused.map { entry in
+            let (kind, reason) = entry.reason(in: turn)
+            let rows = entry.isTableRow ? tables[kind + entry.period, default: []] : []
+            let title = rows.count > 1 ? "\(rows[0].title) and others of its table" : entry.title
+            return UnusedNote(
+                cause: "\(title): \(kind)\(entry.period)", sentence: "\(title) never took effect: \(reason)")
+        }
         var seen: Set<String> = []
-        return unused.map { UnusedNote($0, in: turn) }.filter { seen.insert($0.cause).inserted }
-    }
-
-    private init(_ unused: UnusedSetUp, in turn: WorldTurn) {
-        let (kind, reason) = unused.reason(in: turn)
-        cause = "\(unused.title): \(kind)\(unused.period)"
-        sentence = "\(unused.title) never took effect: \(reason)"
+        return notes.filter { seen.insert($0.cause).inserted }
     }
 }
 
@@ -50,29 +52,53 @@ extension UnusedSetUp {
             let fields = (setting.objectValue ?? [:]).filter {
                 !["body", "output"].contains($0.key) && $0.value != .string(name)
             }
-            let parameters = fields.map { "\($0.key)=\(Self.quoted($0.value.plainText))" }.joined(separator: ", ")
+            let parameters = fields.map { "\($0.key)=\(Self.maskedExcerpt($0.value.plainText))" }.joined(
+                separator: ", ")
             return "the fault \(name)" + (fields.isEmpty ? "" : " (\(parameters))")
         case .outcomes(let executor): return "the scripted outcomes of executor \(executor)"
         case .sink(let name): return "the scripted answers of the sink \(name)"
-        case .prompt(let pattern): return "the stub of the prompt \"\(Self.quoted(pattern))\""
-        case .function(let name): return "the stub of the function \(Self.quoted(name))"
+        case .prompt(let pattern): return "the stub of the prompt \"\(Self.maskedExcerpt(pattern))\""
+        case .function(let name): return "the stub of the function \(Self.maskedExcerpt(name))"
         }
     }
 
+    /// Whether it is the stub of a prompt that no prompt has matched. Such stubs share one note.
+    fileprivate var isTableRow: Bool { promptPattern != nil && matchingEvents.isEmpty && lateEvents.isEmpty }
+
     fileprivate func reason(in turn: WorldTurn) -> (kind: String, text: String) {
+        if occasion == .prompt, let reasonOfStub { return reasonOfStub }
         if skipped > 0 {
             let matches = PlainText.count(Int(skipped), "match", "matches")
             return ("skipped", "it had only \(matches)\(period), too few for its after or every")
         }
-        if !fitting.texts.isEmpty { return ("unsuitable", whyUnsuitable) }
-        if !late.texts.isEmpty { return ("late", "its duration had ended before \(Self.list(late))") }
-        if end == .replaced, others.texts.isEmpty {
-            return ("replaced", "a later call replaced it; \(remedyForReplacement)")
+        if !matchingEvents.isEmpty { return ("unsuitable", whyUnsuitable) }
+        if !lateEvents.isEmpty { return ("late", "its duration had ended before \(Self.list(lateEvents))") }
+        if end == .replaced, otherEvents.isEmpty {
+            let remedies = "\(remedyForReplacement); to have only the later one, do not set this one up for the test"
+            return ("replaced", "a later call replaced it; \(remedies)")
         }
         let (none, unmatched, instead) = phrases
         let facts =
-            others.texts.isEmpty ? [none + period + rivalry] : [unmatched + period, "\(instead) \(Self.list(others))"]
+            otherEvents.isEmpty
+            ? [none + period + otherFaultsClause] : [unmatched + period, "\(instead) \(Self.list(otherEvents))"]
         return ("no occasion", (facts + (end == nil ? factsAboutJobs(in: turn) : [])).joined(separator: "; "))
+    }
+
+    private var reasonOfStub: (kind: String, text: String)? {
+        if !matchingEvents.isEmpty {
+            return ("hidden", "an earlier stub answered \(Self.list(matchingEvents)); the first match wins")
+        }
+        if !lateEvents.isEmpty {
+            let prompts = Self.list(lateEvents)
+            if end == .replaced {
+                return ("replaced", "a later call replaced it before \(prompts); \(remedyForReplacement)")
+            }
+            return ("late", "no prompt got its answer\(period); \(prompts) came later")
+        }
+        guard otherEvents.isEmpty else { return nil }
+        let advice =
+            "set stubs up only in the tests that send a prompt (shared set-up belongs in a seed if it needs no such check)"
+        return ("no prompt", "\(phrases.none)\(period)\(otherFaultsClause); \(advice)")
     }
 
     fileprivate var period: String {
@@ -96,11 +122,13 @@ extension UnusedSetUp {
         }
     }
 
-    private var rivalry: String { rivals.texts.isEmpty ? "" : "; other faults that applied: \(Self.list(rivals))" }
+    private var otherFaultsClause: String {
+        otherFaults.isEmpty ? "" : "; other faults that applied: \(Self.list(otherFaults))"
+    }
 
     private var whyUnsuitable: String {
         let effect = FaultEntry.named(setting.plainText("fault")).map { ". Its own effect: \($0.sees)" }
-        return "it did not apply to \(Self.list(fitting))\(rivalry)\(effect ?? "")"
+        return "it did not apply to \(Self.list(matchingEvents))\(otherFaultsClause)\(effect ?? "")"
     }
 
     private var remedyForReplacement: String {
@@ -114,18 +142,18 @@ extension UnusedSetUp {
 
     /// What explains that no job has led to an occasion.
     private func factsAboutJobs(in turn: WorldTurn) -> [String] {
-        guard others.texts.isEmpty, [.run, .webhook, .sinkRequest, .functionCall].contains(occasion) else { return [] }
+        guard otherEvents.isEmpty, [.run, .webhook, .sinkRequest, .functionCall].contains(occasion) else { return [] }
         let clock = since == turn.now ? "stayed at" : "went from \(since.rfc3339()) to"
         let next = turn.world.nextRun.map { "the next run is due at \($0.rfc3339())" } ?? "no run is planned"
-        let isForwarded = occasion == .sinkRequest && turn.world.hasForwardedExecutor
+        let isForwarded = if case .sink(let name) = subject { turn.world.isForwarded(sink: name) } else { false }
         let unsent = [.webhook, .sinkRequest].contains(occasion) ? turn.world.unsentWebhookNotices.prefix(1) : []
         return (isForwarded ? ["webhooks are forwarded to the application"] : Array(unsent))
             + ["the clock \(clock) \(turn.now.rfc3339()), and \(next)"]
     }
 
     private static func list(_ examples: Examples) -> String {
-        examples.texts.map(quoted).joined(separator: ", ") + (examples.hasMore ? " and others" : "")
+        examples.texts.map(maskedExcerpt).joined(separator: ", ") + (examples.hasMore ? " and others" : "")
     }
 
-    private static func quoted(_ text: String) -> String { PlainText.short(SecretMask.masked(text: text), 100) }
+    private static func maskedExcerpt(_ text: String) -> String { PlainText.short(SecretMask.masked(text: text), 100) }
 }

@@ -43,7 +43,8 @@ actor WorldActor {
     /// After changing the world through this, call ``worldChanged()``.
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
-    var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns }
+    /// The deliveries that are under way, apart from those that wait for their turn at a sink.
+    var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns - extraWebhooks.order.blockedCount }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
     var isStopped: Bool { moves.stopResponse != nil }
@@ -206,7 +207,7 @@ actor WorldActor {
     /// Sends one webhook to its receiver, without extra copies and without logging it.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
         // Under a frozen clock a sink is deterministic, so its response need not be recorded.
-        if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
+        if let sinkResponse, !sinkResponse.takesRealTime { return Delivered(withoutWaiting: sinkResponse) }
         let input = begin(.webhook(delivery))
         moves.gate.webhooksInProgress += 1
         defer { moves.gate.webhooksInProgress -= 1 }
@@ -244,13 +245,16 @@ actor WorldActor {
             let delivery = prepared(next)
             let start = clock.uptime
             let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
-            extraWebhooks.order.reserve(for: delivery, sinkResponse)
+            let ticket = extraWebhooks.order.ticket(for: delivery, sinkResponse, in: world)
             let task = Task {
-                defer { extraWebhooks.order.leave(delivery.id) }
+                await extraWebhooks.order.enter(ticket, in: self)
+                defer { extraWebhooks.order.leave(ticket) }
+                if ticket != nil, Task.isCancelled { return settle(delivery, .init(outcome: .cancelled), since: start) }
                 if let early = earlyWebhooks.takeUnlogged(for: delivery) {
                     return settle(early.row, await early.outcome.value, since: start)
                 }
-                let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
+                let delivered = await extraWebhooks.deliver(
+                    delivery, sinkResponse: sinkResponse, ticket: ticket, through: self)
                 settle(delivery, delivered, since: start)
             }
             deliveries.started(delivery, task)

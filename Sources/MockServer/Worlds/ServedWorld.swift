@@ -46,7 +46,7 @@ final class ServedWorld: Sendable {
             world, name: name.text, from: replayed?.checkpoint, wall: began, budget: recipe.logBudget,
             archive: instruments.archive)
         sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
-        replay = replayed.map { _ in ReplayClient(isReplaying: true) }
+        replay = replayed.map { ReplayClient(of: $0) }
         inputFiles = instruments.inputFiles
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
@@ -54,7 +54,7 @@ final class ServedWorld: Sendable {
             sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
         ]
         var client = recipe.deliveryClient
-        if instruments.replay != nil { client = replay ?? ReplayClient(isReplaying: false) }
+        if instruments.replay != nil { client = replay ?? ReplayClient(of: nil) }
         if let replay { observers.append(replay) }
         actor = WorldActor(
             world, wall: began, clock: recipe.clock, followsClock: instruments.replay == nil, client: client,

@@ -124,8 +124,16 @@ struct Replay: ParsableCommand {
                 "Not compared: \(counted(prompts, "prompt")), because an older release's recording keeps their results."
             )
         }
+        let unordered = [
+            (verdict.reorderedSteps, "the order of a sink's webhooks", "it varied"),
+            (verdict.stepsWithOtherResults, "the results of runs", "the order of webhooks at a scripted sink varied"),
+        ].filter { !$0.0.isEmpty }
+        for (steps, subject, reason) in unordered {
+            let place = (steps.count == 1 ? "step " : "steps ") + steps.map(String.init).joined(separator: ", ")
+            gaps.append("Not compared: \(subject) in \(place), because \(reason) in that release.")
+        }
         let replayed = "Replayed \(reached) of \(counted(recording.stepCount, "step"))"
-        if notes.isEmpty { return gaps + ["\(replayed): every response matches."] }
+        if notes.isEmpty, unordered.isEmpty { return gaps + ["\(replayed): every response matches."] }
         return notes + gaps + ["\(replayed). \(origin), and differs only as noted."]
     }
 }

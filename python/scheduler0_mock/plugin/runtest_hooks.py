@@ -67,8 +67,10 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     report, own = outcome.get_result(), item.stash.get(WORLDS, None)
     if own and call.when == "setup" and report.passed:
         _after_set_up(item, own.end_set_up)
-    if own and call.when == "call" and report.passed:
-        own.verdict.has_passed = own.verdict.is_reported_as_passed = True
+    if own and call.when == "call":
+        own.verdict.has_passed |= report.passed
+        # Each subtest has a report too, and the test's own is the last.
+        own.verdict.is_reported_as_passed = report.passed
     if own and report.failed:
         own.verdict.has_failed = True
     # The sweep prints its own findings, not this report.

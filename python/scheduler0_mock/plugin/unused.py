@@ -33,5 +33,8 @@ def summary(config: pytest.Config) -> list[str]:
         if len(named) < len(others):
             lines.append(f"  and in {len(others) - len(named)} more, which -v lists")
     if lines:
-        lines.append('If a test means that: @pytest.mark.scheduler0_mock(accept_difference="unused")')
+        lines += [
+            "If a fixture has set it up, use that fixture only in the tests that need it.",
+            'If a test means that, mark that test alone: @pytest.mark.scheduler0_mock(accept_difference="unused")',
+        ]
     return lines

@@ -74,3 +74,19 @@ func (s *worldSuite) TestErrorWithFor()   { s.world.For(s.T()).Run("9") }
 func (s *worldSuite) TestLaterOnePasses() { s.Empty(s.world.Jobs()) }
 
 func TestSuite(t *testing.T) { suite.Run(t, new(worldSuite)) }
+
+func TestUnusedInParallel(t *testing.T) {
+	speak, spoken := make(chan bool), make(chan bool)
+	t.Run("unused", func(t *testing.T) {
+		t.Parallel()
+		scheduler0mock.New(t).Fault("stall", scheduler0mock.Fault{})
+		close(speak)
+		<-spoken
+	})
+	t.Run("other", func(t *testing.T) {
+		t.Parallel()
+		<-speak
+		t.Log("the last line before the note")
+		close(spoken)
+	})
+}

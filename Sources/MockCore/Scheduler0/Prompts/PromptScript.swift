@@ -27,9 +27,15 @@ struct PromptScript {
     func answer(to prompt: String) -> ControlValues? { answers.first { Self.matches(prompt, $0.text("prompt") ?? "") } }
 
     func outcome(_ prompt: String, timezone: String, in engine: Engine) -> PromptEngine.Outcome? {
-        engine.note(.prompt, "\"\(prompt)\"")
-        guard let answer = answer(to: prompt) else { return nil }
-        engine.setUps.use(.prompt(answer.text("prompt") ?? ""))
+        guard let answer = answer(to: prompt) else {
+            engine.setUps.noteUnanswered(prompt) { Self.matches(prompt, $0) }
+            return nil
+        }
+        let pattern = answer.text("prompt") ?? ""
+        engine.setUps.noteAnswer(to: prompt, by: pattern) { other in
+            let isFallback = Self.matches(pattern, other) && !Self.matches(other, pattern)
+            return Self.matches(prompt, other) && !isFallback
+        }
         if let decision = answer.text("decision") {
             let message = answer.text("message") ?? "scripted"
             return .refused(PromptEngine.Classified(text: prompt, decision: decision, reason: message))

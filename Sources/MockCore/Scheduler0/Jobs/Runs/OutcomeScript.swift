@@ -58,6 +58,13 @@ enum OutcomeScript {
         return step(script.text("then") ?? usual, delay: .zero)
     }
 
+    /// Whether the script has no failure and no delay.
+    static func onlySucceeds(_ script: ControlValues) -> Bool {
+        let steps = script.list("outcomes").map { step($0.text("result") ?? usual, delay: $0.span("delay") ?? .zero) }
+        let last = step(script.text("then") ?? usual, delay: .zero)
+        return Set(steps + [last]).isSubset(of: [.live, .outcome(.success, delay: .zero)])
+    }
+
     /// A timeout fails after the 30 s that a real webhook may take.
     private static func step(_ result: String, delay: Span) -> Step {
         switch result {

@@ -1,0 +1,78 @@
+"""Up to 0.10.0, the order of many webhooks at a sink could vary. Such a recording replays, unless a webhook differs."""
+
+import json
+
+import pytest
+from support.crowded_sink import create_jobs
+from support.released_files import RELEASES, read_recording
+
+pytestmark = pytest.mark.any_pytest
+WRONG_SECRET = "236a09d/recordings/crowded-wrong-secret.json.gz"
+TWICE = "cceba55/recordings/crowded-webhook-twice.json.gz"
+
+
+@pytest.fixture
+def replay(cli, tmp_path):
+    def run(recording, change=lambda _: None, step=-1):
+        """Replays a copy in which `change` has edited one step's response."""
+        recording = json.loads(json.dumps(recording))
+        response = recording["steps"][step]["response"]
+        body = json.loads(response["body"])
+        change(body)
+        response["body"] = json.dumps(body)
+        (tmp_path / "bug.json").write_text(json.dumps(recording))
+        result = cli("replay", "bug.json")
+        return result.stdout if result.returncode == 0 else result.returncode
+
+    return run
+
+
+def swap(page):
+    first, second = page["received"][-2:]
+    first["body"], second["body"] = second["body"], first["body"]
+
+
+def repeat(page):
+    page["received"][-1]["body"] = page["received"][-2]["body"]
+
+
+def change_spec(page):
+    page["received"][-1]["body"] = page["received"][-1]["body"].replace("0 0 *", "0 1 *")
+
+
+def begin_with_an_earlier_copy(page):
+    page["received"][0]["body"] = page["received"][0]["body"].replace('"id":29,', '"id":28,')
+
+
+@pytest.mark.parametrize("file", [WRONG_SECRET, TWICE])
+def test_a_releases_usual_order_is_repeated(replay, file):
+    assert "every response matches" in replay(read_recording(RELEASES / file))
+
+
+@pytest.mark.parametrize("change", [swap, begin_with_an_earlier_copy])
+def test_another_order_is_named_as_not_compared(replay, change):
+    output = replay(read_recording(RELEASES / WRONG_SECRET), change)
+    assert "Not compared: the order of a sink's webhooks in step 4," in output and "every response" not in output
+
+
+@pytest.mark.parametrize("file, change", [(WRONG_SECRET, change_spec), (WRONG_SECRET, repeat), (TWICE, swap)])
+def test_a_changed_webhook_fails_and_so_does_an_order_that_never_varied(replay, file, change):
+    assert replay(read_recording(RELEASES / file), change) == 1
+
+
+@pytest.mark.parametrize("revision, count, statuses, has_varied", [
+    (12, 40, [200, 500], True), (13, 40, [200, 500], False), (12, 32, [200, 500], False), (12, 40, [200], False),
+])
+def test_results_are_excused_only_if_the_order_decided_them(
+    scheduler0_mock, replay, revision, count, statuses, has_varied
+):
+    world = scheduler0_mock
+    create_jobs(world, count)
+    world.sink("quickstart").answer(*statuses * 40)
+    world.fault("webhook-twice", every=3)
+    world.advance(hours=1)
+    world.call("GET", "sinks/quickstart")
+    recording = world.call("GET", "recording") | {"revision": revision}
+    output = replay(recording, lambda advance: advance.update(failed=advance["failed"] + 1), step=-2)
+    assert "Not compared: the results of runs" in output if has_varied else output == 1
+    assert replay(recording, change_spec) == 1

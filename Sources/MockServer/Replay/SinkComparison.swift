@@ -1,0 +1,63 @@
+import MockCore
+import WireJSON
+
+/// Compares a recorded page of a sink's requests with the replayed sink, where their order has varied.
+struct SinkComparison {
+    private let recorded: JSON
+    private let replayed: JSON
+    /// All that the replayed sink holds. In another order, other requests are on the page.
+    private let wholeSink: [JSON]
+
+    /// Returns nil unless both bodies are pages of one sink.
+    init?(recorded: [UInt8], replayed: [UInt8], in world: World) {
+        guard let old = try? JSON.parse(recorded), let new = try? JSON.parse(replayed),
+            old["received"]?.arrayValue != nil, old["name"] == new["name"],
+            let all = try? world.requests(atSink: new.plainText("name"))
+        else { return nil }
+        (self.recorded, self.replayed, wholeSink) = (old, new, all)
+    }
+
+    /// Whether the pages differ only in the order of the jobs at those instants. Each job's requests keep their order.
+    func differsOnly(in order: VariedOrder) -> Bool {
+        let (old, new) = (Self.rows(of: recorded), Self.rows(of: replayed))
+        guard ["total", "evicted"].allSatisfy({ recorded[$0] == replayed[$0] }),
+            old.map({ $0.plainText("at") }) == new.map({ $0.plainText("at") })
+        else { return false }
+        func hasVaried(_ row: JSON) -> Bool { order.instants.contains(row.plainText("at")) }
+        func key(_ row: JSON) -> String { row.plainText("at") + Self.job(of: row) }
+        var unmatched = Dictionary(grouping: wholeSink.filter(hasVaried) + new.filter { !hasVaried($0) }, by: key)
+        return zip(old, new).allSatisfy { row, counterpart in
+            guard hasVaried(row) || order.includesAllCopies else {
+                return BodyComparison.differences(row, counterpart).isEmpty
+            }
+            let match = unmatched[key(row)]?.firstIndex { Self.differences(row, $0).isEmpty }
+            if let match { unmatched[key(row)]?.removeFirst(match + 1) }
+            return match != nil
+        }
+    }
+
+    /// Whether the sink has got each recorded webhook, apart from what the results of earlier attempts decide.
+    var differsOnlyInResults: Bool {
+        let byJob = Dictionary(grouping: wholeSink, by: Self.job)
+        return Self.rows(of: recorded).allSatisfy { row in
+            byJob[Self.job(of: row), default: []].contains { Self.differences(row, $0).allSatisfy(\.dependsOnResults) }
+        }
+    }
+
+    private static func rows(of page: JSON) -> [JSON] { page["received"]?.arrayValue ?? [] }
+
+    /// The beginning of the body, which has the job's ID.
+    private static func job(of row: JSON) -> String { String(row.plainText("body").prefix { $0 != "," }) }
+
+    private static func differences(_ recorded: JSON, _ replayed: JSON) -> [BodyDifference] {
+        BodyComparison.differences(recorded, replayed).filter { $0.path != ["id"] }
+    }
+}
+
+extension BodyDifference {
+    /// Whether this part of a webhook changes if an earlier attempt or copy gets another response.
+    var dependsOnResults: Bool {
+        guard let field = path.last, !path.contains("data") else { return false }
+        return field.hasPrefix("lastExecution") || ["at", "x-mock-now", "x-webhook-secret"].contains(field)
+    }
+}
