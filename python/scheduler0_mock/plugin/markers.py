@@ -1,8 +1,13 @@
 """The `scheduler0_mock` markers of a test, from the nearest to the farthest."""
 
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 import pytest
+
+from .pytest_internals import fixture_definitions
+
+_PARAM = type(pytest.param())
 
 
 def nearest_first(item: pytest.Item) -> list[pytest.Mark]:
@@ -24,8 +29,39 @@ def _declared(node: Any) -> list[pytest.Mark]:
     if isinstance(node, pytest.Class):
         return [marker for owner in node.obj.__mro__ for marker in _of_class(owner)]
     if hasattr(node, "callspec"):
-        return [*node.callspec.marks, *_unpacked(getattr(node.function, "pytestmark", []))]
+        of_function = _unpacked(getattr(node.function, "pytestmark", []))
+        return [*_of_own_parameters(node), *of_function, *node.callspec.marks]
     return []
+
+
+def _of_own_parameters(item: Any) -> list[pytest.Mark]:
+    """The markers from the function's own `parametrize`. pytest mixes them with those of a fixture's or a class's."""
+    own = _tables(item.own_markers)
+    if not any(isinstance(rows, Iterator) for _, rows in own):
+        return _of_selected_rows(item, own)
+    # pytest has used the iterator up, so its markers are those that no other table has.
+    fixtures = [([name], each.params or []) for name, chain in fixture_definitions(item).items() for each in chain]
+    others = [id(each) for each in _of_selected_rows(item, fixtures + _tables(item.parent.iter_markers()))]
+    return [each for each in item.callspec.marks if id(each) not in others]
+
+
+def _tables(markers: Iterable[pytest.Mark]) -> list[tuple[Any, Any]]:
+    """The names and the rows of each `parametrize`."""
+
+    def table(argnames: Any, argvalues: Any, *_: Any, **__: Any) -> tuple[Any, Any]:
+        return argnames.replace(",", " ").split() if isinstance(argnames, str) else argnames, argvalues
+
+    return [table(*each.args, **each.kwargs) for each in markers if each.name == "parametrize"]
+
+
+def _of_selected_rows(item: Any, tables: list[tuple[Any, Any]]) -> list[pytest.Mark]:
+    values = item.callspec.params
+    markers = []
+    for names, rows in tables:
+        for row in rows:
+            if isinstance(row, _PARAM) and all(values.get(name) is each for name, each in zip(names, row.values)):
+                markers += _unpacked(list(row.marks))
+    return markers
 
 
 def _of_class(owner: type) -> list[pytest.Mark]:
