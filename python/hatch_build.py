@@ -47,7 +47,9 @@ class ProgramHook(BuildHookInterface):  # type: ignore[type-arg]  # Its paramete
 
 
 def link_package(folder: Path) -> None:
-    """Makes the folder that an editable install puts on `sys.path`. With `python` there, our `tests` hide a user's."""
+    """Makes the folder that an editable install puts on `sys.path`. A clone has it, but a source distribution not."""
+    if (folder / "scheduler0_mock").is_symlink():
+        return
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
     (folder / "scheduler0_mock").symlink_to("../python/scheduler0_mock")

@@ -24,7 +24,7 @@ export PYTEST_6=$PWD/.venv/pytest-6
 if [ -n "$oldest" ]; then
     # Only what depends on pytest is repeated: not the client, and not the sweep's verdicts on whole applications.
     PART=plugin "$python" -m pytest -p no:cacheprovider python/tests \
-        --ignore=python/tests/test_{editable,layout,server,wheel,world}.py "$@"
+        --ignore=python/tests/test_{editable,layout,server,uv,wheel,world}.py "$@"
     PART=sweep PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider \
         IntegrationTests/e2e/sweep/test_sweep.py -m 'not any_pytest' "$@"
     exit
