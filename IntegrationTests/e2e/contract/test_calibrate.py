@@ -196,12 +196,20 @@ def test_an_invalid_profile_file_is_explained_without_the_control_api(file):
     assert result.stderr.endswith('example: {"profile": "server", "quirks": {"zero-dates": false}}\n')
 
 
+@pytest.fixture(scope="module")
+def calibrated(tmp_path_factory):
+    file = tmp_path_factory.mktemp("calibrated") / "profile.json"
+    with mock(no_admin=True) as url:
+        calibrate(url, file, *KEY)
+    return file.read_text()
+
+
 @pytest.mark.parametrize("status", [401, 500, 503])
 @pytest.mark.parametrize("failing", [range(40, 10_000), range(60, 80)], ids=["to the end", "for a while"])
 @pytest.mark.parametrize("option", ["--output", "--check"])
-def test_an_outage_is_neither_a_change_nor_a_profile(file, status, failing, option):
+def test_an_outage_is_neither_a_change_nor_a_profile(calibrated, file, status, failing, option):
+    file.write_text(calibrated)
     with mock(no_admin=True) as url:
-        calibrate(url, file, *KEY)
         before, numbers = file.read_text(), iter(range(10_000))
         with gateway(lambda r: envelope(status, "down") if next(numbers) in failing else r.send(url)) as front:
             result = run("calibrate", "--base-url", front.url, *KEY, option, file)

@@ -49,10 +49,9 @@ def sources(request):
     return request.param
 
 
-@pytest.fixture(scope="module", params=PACKAGES)
-def suite(request, sources, tmp_path_factory):
-    folder = shutil.copytree(sources, tmp_path_factory.mktemp("release") / "suite")
-    return folder, *request.param(folder)
+def prepared(package, sources, tmp_path):
+    folder = shutil.copytree(sources, tmp_path / "suite")
+    return folder, *package(folder)
 
 
 def test_no_suite_was_edited(sources):
@@ -61,13 +60,17 @@ def test_no_suite_was_edited(sources):
     assert lines == set(sources.with_suffix(".sha256").read_text().splitlines()), "change the product, not these tests"
 
 
-def test_a_released_suite_passes(suite):
-    folder, command, _, passed = suite
+@pytest.mark.parametrize("package", PACKAGES)
+def test_a_released_suite_passes(package, sources, tmp_path):
+    folder, command, _, passed = prepared(package, sources, tmp_path)
     assert re.search(passed, succeed(folder, *command))
 
 
+@pytest.mark.parametrize("package", PACKAGES)
 @pytest.mark.parametrize("version", ["0.10.2", "1.0.0"])
-def test_a_package_accepts_a_later_server(suite, version):
+def test_a_package_accepts_a_later_server(package, version, tmp_path):
+    """Today's package checks the version, so one release's suite is enough."""
+
     def forward(request):
         response = requests.request(
             request.command, server.url + request.path, data=request.body, headers=dict(request.headers), timeout=60)
@@ -75,7 +78,7 @@ def test_a_package_accepts_a_later_server(suite, version):
         body = json.dumps({**response.json(), "version": version}).encode() if is_health else response.content
         request.reply(response.status_code, body, {"Content-Type": "application/json"})
 
-    folder, command, one_test, passed = suite
+    folder, command, one_test, passed = prepared(package, SUITES[-1], tmp_path)
     with Server() as server, receiver(forward) as later:
         assert re.search(passed, succeed(folder, *command, *one_test, SCHEDULER0_MOCK_URL=later.url))
     assert "/__admin/health" in dict(later.seen)

@@ -25,10 +25,14 @@ each_release = pytest.mark.parametrize(
 )
 
 
-def each_file(pattern):
-    files = sorted(RELEASES.glob(f"*/{pattern}"))
-    assert files, pattern
-    return pytest.mark.parametrize("file", files, ids=lambda file: str(file.relative_to(RELEASES)))
+def each_file(name, *companions):
+    """Releases whose file and its companions are the same are one case."""
+    files = {
+        tuple(file.with_name(each).read_bytes() for each in (name, *companions)): file
+        for file in sorted(RELEASES.glob(f"*/{name}"))
+    }
+    assert files, name
+    return pytest.mark.parametrize("file", list(files.values()), ids=lambda file: str(file.relative_to(RELEASES)))
 
 
 def known_fields(new, old):
@@ -81,8 +85,9 @@ def test_a_released_database_opens_whole(release, tmp_path):
         assert_whole(server, release)
 
 
-@each_release
-def test_a_released_state_loads_whole(release):
+@each_file("state.json", "next-two-days.json")
+def test_a_released_state_loads_whole(file):
+    release = file.parent
     with serve(seed_file=release / "state.json") as server:
         assert_whole(server, release)
     with serve() as server:
@@ -90,15 +95,16 @@ def test_a_released_state_loads_whole(release):
         assert_whole(server, release)
 
 
-@each_release
-def test_a_released_seed_loads(release):
-    with serve(seed_file=release / "seed.json") as server:
+@each_file("seed.json")
+def test_a_released_seed_loads(file):
+    with serve(seed_file=file) as server:
         assert call(server.url, "GET", "/api/v1/executors/456")["data"]["name"] == "Quickstart sink"
 
 
-@each_release
+@each_file("backup.db.gz", "state.json", "next-two-days.json")
 @pytest.mark.parametrize("in_file", [False, True])
-def test_a_released_backup_is_restored(release, tmp_path, in_file):
+def test_a_released_backup_is_restored(file, tmp_path, in_file):
+    release = file.parent
     unpack(release, tmp_path)
     original = (tmp_path / "backup.db").read_bytes()
     with serve(backup_dir=tmp_path, database=in_file and tmp_path / "new.db") as server:
@@ -202,7 +208,7 @@ def test_a_prompt_keeps_its_released_schedule_unless_it_is_a_listed_correction(p
     assert not changed, f"undo these, or list them in prompt-corrections.tsv:\n{table_text(changed)}"
 
 
-@each_file("seed.yaml")
+@each_file("seed.yaml", "seed-yaml-state.json")
 def test_a_released_yaml_seed_gives_the_same_state(file):
     before = json.loads(file.with_name("seed-yaml-state.json").read_text())
     with serve(seed_file=file) as server:

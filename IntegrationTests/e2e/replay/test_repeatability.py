@@ -98,7 +98,7 @@ def test_a_random_scenario_repeats_and_replays(seed, profile, receiver, cli, tmp
     assert result.returncode == 0, result.stdout + result.stderr
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", [pytest.param(each, marks=[pytest.mark.slow] * (each in (1, 2))) for each in range(4)])
 def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
     def call(*arguments):
         return lambda: world.call(*arguments, taken=(404,))
