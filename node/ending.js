@@ -3,6 +3,7 @@
 const { mkdirSync, writeFileSync } = require("node:fs");
 const { basename, dirname, resolve } = require("node:path");
 const { warn } = require("./begin.js");
+const { World } = require("./world.js");
 
 const CLOCK_ADVICE = "Let the application read world.now() in place of new Date().";
 const PATH_ADVICE = 'to receive them, pass a path, as in deliverTo(target, "/hooks/due")';
@@ -20,6 +21,8 @@ class Ending {
   /** Whether the runner knows that the test has failed or was skipped, so that it need not have used its set-up. */
   wasCutShort = () => false;
   #hasFinalVerdict = false;
+  /** @type {boolean | undefined} It is undefined until an attached test has ended. */
+  #haveAllTestsSkipped;
   #world;
   #handlers;
   #hasChecks;
@@ -31,7 +34,7 @@ class Ending {
   #lastPrinted;
 
   /**
-   * @param {import("./world.js").World} world @param {import("./handlers.js").Handlers} handlers
+   * @param {World} world @param {import("./handlers.js").Handlers} handlers
    * @param {boolean} hasChecks Whether the server may fail a test that has passed.
    */
   constructor(world, handlers, hasChecks) {
@@ -53,11 +56,25 @@ class Ending {
   }
 
   /**
-   * Judges one of several tests that share the world.
-   * @param {boolean} failed @param {Print} print @param {boolean} [skipped]
+   * Begins one of several tests that share the world, and returns the function that judges it.
+   * @returns {(failed: boolean, skipped: boolean, print: Print) => Promise<void>}
    */
-  async judge(failed, print, skipped) {
-    await this.#obey(await this.#verdict(failed ? "failed" : "passed", true, skipped), print);
+  beginTest() {
+    const takePaths = World.watchSetUp(this.#world);
+    return async (failed, skipped, print) => {
+      const paths = takePaths();
+      this.#haveAllTestsSkipped = skipped && this.#haveAllTestsSkipped !== false;
+      if (!this.isClosed) await this.judge(failed, print, skipped ? paths : []);
+    };
+  }
+
+  /**
+   * Judges one of several tests that share the world.
+   * @param {boolean} failed @param {Print} print
+   * @param {string[]} [excused] The control paths at which its set-up need not take effect.
+   */
+  async judge(failed, print, excused) {
+    await this.#obey(await this.#verdict(failed ? "failed" : "passed", true, excused), print);
   }
 
   /** Judges a world that nobody has closed. It stays open, because a global teardown or a later file may use it. */
@@ -100,15 +117,16 @@ class Ending {
     }
   }
 
-  /** @param {"passed" | "failed" | "unfinished"} outcome @param {boolean} continues @param {boolean} [skipped] */
-  async #verdict(outcome, continues, skipped) {
+  /** @param {"passed" | "failed" | "unfinished"} outcome @param {boolean} continues @param {string[]} [excused] */
+  async #verdict(outcome, continues, excused = []) {
     // The final verdict ends the world's variant, so a second one would warn that it never occurred.
     if (this.#hasFinalVerdict) continues = true;
     this.#hasFinalVerdict ||= !continues;
-    continues ||= this.wasCutShort();
+    continues ||= this.wasCutShort() || this.#haveAllTestsSkipped === true;
     const facts = { outcome, continues, handlerErrors: this.#handlers.errors, clockAdvice: CLOCK_ADVICE };
     // The outcome "skipped" would also excuse the set-up of the earlier tests in a shared world.
-    const headers = skipped ? { "X-Mock-Outcome": "skipped" } : {};
+    const paths = excused.map((path) => path.replace(/[^!-~]+/g, encodeURIComponent)).join(" ");
+    const headers = paths ? { "X-Mock-Excused": paths } : {};
     return JSON.parse(await this.#world.callForText("POST", "test/verdict", facts, headers));
   }
 

@@ -88,9 +88,8 @@ function reportSuites() {
 function judgeWithTest(t, ending) {
   if (typeof t?.after !== "function") throw new TypeError("attach takes the context of a node:test test");
   const isSkipped = watchSkip(t);
-  afterTest(t, async (failed) => {
-    if (!ending.isClosed) await ending.judge(failed, printerOf(t), isSkipped());
-  });
+  const judge = ending.beginTest();
+  afterTest(t, (failed) => judge(failed, isSkipped(), printerOf(t)));
 }
 
 /**

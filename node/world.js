@@ -11,6 +11,8 @@ class World {
   #adminHeaders;
   #handlers;
   #sweep;
+  /** @type {Set<string>[]} */
+  #watchers = [];
 
   /**
    * @param {string} url @param {Record<string, string>} adminHeaders
@@ -23,6 +25,20 @@ class World {
     this.#sweep = sweep;
   }
 
+  /**
+   * Returns a function that ends the watch, and returns the paths at which something was set up meanwhile. While
+   * several tests watch, a call cannot be told to be one test's, and counts for none.
+   * @param {World} world @returns {() => string[]}
+   */
+  static watchSetUp(world) {
+    const paths = new Set();
+    world.#watchers.push(paths);
+    return () => {
+      world.#watchers = world.#watchers.filter((each) => each !== paths);
+      return [...paths];
+    };
+  }
+
   async call(method, path, body) {
     return parse(await this.callForText(method, path, body));
   }
@@ -32,6 +48,7 @@ class World {
    * @param {string} method @param {string} path @param {unknown} [body] @param {Record<string, string>} [headers]
    */
   async callForText(method, path, body, headers) {
+    if (method === "PUT" && this.#watchers.length === 1) this.#watchers[0].add(path.replace(/^\//, ""));
     await this.#sweep.reportFirstFailure();
     return send(method, `${this.url}/__admin/`, path, { ...this.#adminHeaders, ...headers }, body);
   }

@@ -58,6 +58,7 @@ OUTCOMES = control("PUT", "executors/456/outcomes", outcomes=[{"result": "failur
 ASK = api("POST", "ai/prompt", {"prompt": "Remind me every day at 9am"})
 ASK_OTHER = api("POST", "ai/prompt", {"prompt": "Send the report every day at 9am"})
 TABLE = stubs("Pay*", "Remind me*", "Call*")
+JOBS_FOR_ALL = control("PUT", "prompts", answers=[{"prompt": "*", "jobs": [{"cronExpression": "0 9 * * *"}]}])
 FORWARD = control("PUT", "forwarding", to="http://127.0.0.1:1", path="/hook")  # No job runs after it.
 AUDIT = api("POST", "executors", {
     "name": "audit", "type": "webhook_url", "webhookUrl": "/__sink/audit", "webhookMethod": "POST", "createdBy": "me"})
@@ -101,7 +102,10 @@ FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "tri
     ([ASK, TABLE], "no prompt was answered after it was set up"),
     ([TABLE, control("DELETE", "prompts")], "between its set-up and its end"),
     ([TABLE, ASK_OTHER], 'the prompts were "Send the report every day at 9am"'),
-    ([TABLE, ASK, ASK_OTHER], 'the prompts were "Send the report every day at 9am"'),
+    ([TABLE, ASK, ASK_OTHER], 'the prompts included "Send the report every day at 9am"'),
+    ([TABLE, ASK, ASK_OTHER], 'the stubs of the prompts "Pay*", "Call*" never'),
+    ([stubs("Remind*"), stubs("Remind me", "Remind*"), ASK], '"Remind me" never took effect: no prompt got'),
+    ([TABLE, JOBS_FOR_ALL, ASK], '"Remind me*" never took effect: a later call replaced it'),
     ([stubs("Remind*", "Remind me*", "Pay*"), ASK], '"Remind me*" never took effect: an earlier stub answered'),
     ([stubs("*9am", "Remind me*"), ASK], "an earlier stub answered"),
     ([TABLE, stubs("Send*"), ASK, ASK_OTHER], '"Remind me*" never took effect: a later call replaced it'),
@@ -136,6 +140,11 @@ def test_the_note_gives_the_reason(scheduler0_mock, steps, reason):
     [control("PUT", "executors/456/outcomes", outcomes=[{"result": "success"}])],
     [control("PUT", "functions/app:tea", result="success")],
     [TABLE, ASK],
+    [TABLE, lambda world: world.snapshot().restore(), ASK],
+    [stubs("Remind*"), stubs("Pay*", "Remind*"), ASK],
+    [stubs("*"), stubs("Pay*", "Remind*", "*"), ASK],
+    [TABLE, JOBS_FOR_ALL, ASK_OTHER],
+    [JOBS_FOR_ALL, TABLE, ASK],
     [TABLE, ASK, control("DELETE", "prompts")],
     [TABLE, stubs("Remind*"), ASK],
     [stubs("Remind me*", "Remind*", "*"), ASK],

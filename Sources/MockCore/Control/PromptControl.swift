@@ -22,7 +22,7 @@ package enum PromptControl {
     private static func change(to script: PromptScript, _ request: ControlRequest) throws {
         let (old, new) = (request.scheduler0.prompts.answers.map(\.json), script.answers.map(\.json))
         try request.access { db in try request.scheduler0.setPrompts(script, db) }
-        func subject(_ answer: JSON) -> UnusedSetUp.Subject { .prompt(answer["prompt"]?.stringValue ?? "") }
+        func subject(_ answer: JSON) -> UnusedSetUp.Subject { .prompt(PromptRow(answer).pattern) }
         for answer in old where !new.contains(answer) {
             if new.isEmpty {
                 request.engine.setUps.remove(subject(answer))
@@ -30,6 +30,8 @@ package enum PromptControl {
                 request.engine.setUps.replace(subject(answer))
             }
         }
-        for answer in new where !old.contains(answer) { request.expectEffect(of: subject(answer), at: .prompt) }
+        for answer in new where !old.contains(answer) {
+            request.expectEffect(of: subject(answer), at: .prompt, promptRow: PromptRow(answer, addedTo: old))
+        }
     }
 }

@@ -1,14 +1,55 @@
-/// The stubs of prompts form a table. A test that looks up some of its rows need not use the others.
+package import WireJSON
+
+/// The stub of a prompt, as a row of its table.
+package struct PromptRow: Sendable {
+    /// What it means for a row that another row has answered a prompt.
+    package enum Relation: Sendable {
+        /// The prompt does not match it, or it is only the fallback of the other row.
+        case unrelated
+        /// The prompt matches it too.
+        case hidden
+        /// It was added as an exception to the other row, and the prompt does not match it.
+        case missedException
+    }
+
+    package let stub: JSON
+    /// The stubs that were in the table before a call added this one.
+    package let olderStubs: [JSON]
+
+    package init(_ stub: JSON, addedTo olderStubs: [JSON] = []) {
+        self.stub = stub
+        self.olderStubs = olderStubs
+    }
+
+    package var pattern: String { stub["prompt"]?.stringValue ?? "" }
+    var refuses: Bool { stub["decision"]?.stringValue != nil }
+}
+
+/// A test that looks up some rows of a table need not use the others.
 extension SetUpLedger {
-    /// Notes that the stub with this pattern has answered a prompt.
-    ///
-    /// - Parameter hides: Whether it has thereby taken the prompt from the stub with the given pattern.
-    package mutating func noteAnswer(to prompt: String, by pattern: String, hides: (String) -> Bool) {
-        use(.prompt(pattern))
-        changeCurrent { entry in
-            guard let other = entry.promptPattern else { return }
-            entry.isInUsedTable = true
-            if hides(other) { entry.matchingEvents.add("\"\(prompt)\"") }
+    /// Notes which stubs the table has now, because a restore or a load can bring a row back.
+    package mutating func noteTable(contains: (JSON) -> Bool) {
+        for (index, entry) in unused.enumerated() where entry.end == .reset && !entry.isSuperseded {
+            if let row = entry.promptRow, contains(row.stub) { unused[index].end = nil }
+        }
+    }
+
+    /// Notes that a stub has answered a prompt.
+    package mutating func noteAnswer(
+        to prompt: String, by answering: PromptRow, relationOf: (PromptRow) -> PromptRow.Relation
+    ) {
+        use(.prompt(answering.pattern))
+        for (index, entry) in unused.enumerated() {
+            guard let row = entry.promptRow else { continue }
+            if entry.end == nil { unused[index].isInUsedTable = true }
+            switch (entry.end, relationOf(row)) {
+            case (nil, .hidden): unused[index].matchingEvents.add("\"\(prompt)\"")
+            case (nil, .missedException): unused[index].otherEvents.add("\"\(prompt)\"")
+            // A test may replace a fixture's row, but a refusal that gives way to jobs is a lost edge case.
+            case (.replaced, .hidden) where row.refuses && !answering.refuses:
+                unused[index].lateEvents.add("\"\(prompt)\"")
+            default: break
+            }
         }
     }
 
@@ -17,7 +58,7 @@ extension SetUpLedger {
     /// - Parameter matches: Whether the stub with the given pattern would have answered it.
     package mutating func noteUnanswered(_ prompt: String, matches: (String) -> Bool) {
         for index in unused.indices {
-            guard let pattern = unused[index].promptPattern else { continue }
+            guard let pattern = unused[index].promptRow?.pattern else { continue }
             if unused[index].end == nil {
                 unused[index].otherEvents.add("\"\(prompt)\"")
             } else if matches(pattern) {
@@ -28,12 +69,9 @@ extension SetUpLedger {
 }
 
 extension UnusedSetUp {
-    /// The pattern of a prompt's stub, or nil for any other set-up.
-    package var promptPattern: String? { if case .prompt(let pattern) = subject { pattern } else { nil } }
-
     /// Whether it is a row of a table that was used or replaced, and no prompt has missed it.
     var isSpareRow: Bool {
         let wasMissed = [matchingEvents, otherEvents, lateEvents].contains { !$0.isEmpty }
-        return promptPattern != nil && !wasMissed && (isInUsedTable || end == .replaced)
+        return promptRow != nil && !wasMissed && (isInUsedTable || end == .replaced)
     }
 }

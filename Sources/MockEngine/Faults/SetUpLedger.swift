@@ -9,6 +9,8 @@ package struct SetUpLedger: Sendable {
     private static let limit = 100
 
     package mutating func add(_ new: UnusedSetUp) {
+        var new = new
+        new.isOfEarlierTest = unused.contains { $0.isOfEarlierTest && $0.isMerelyRepeated(by: new) }
         unused.removeAll { $0.isMerelyRepeated(by: new) }
         replace(new.subject)
         if unused.count < Self.limit { unused.append(new) }
@@ -32,9 +34,9 @@ package struct SetUpLedger: Sendable {
 
     package mutating func take() -> [UnusedSetUp] { exchange(&unused, with: []).filter { !$0.isSpareRow } }
 
-    /// Notes the end of a test in a shared world. What a skipped test has set up need not take effect.
-    package mutating func noteEndOfTest(wasSkipped: Bool) {
-        if wasSkipped { unused.removeAll { !$0.isOfEarlierTest } }
+    /// Notes the end of a test in a shared world. What it has set up at these control paths need not take effect.
+    package mutating func noteEndOfTest(excusing paths: [String]) {
+        unused.removeAll { !$0.isOfEarlierTest && paths.contains($0.subject.controlPath) }
         for index in unused.indices { unused[index].isOfEarlierTest = true }
     }
 

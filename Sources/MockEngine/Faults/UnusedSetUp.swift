@@ -9,6 +9,17 @@ package struct UnusedSetUp: Sendable {
         case sink(String)
         case prompt(String)
         case function(String)
+
+        /// The path of the control call that sets it up.
+        var controlPath: String {
+            switch self {
+            case .fault(let name): "faults/\(name)"
+            case .outcomes(let executor): "executors/\(executor)/outcomes"
+            case .sink(let name): "sinks/\(name)"
+            case .prompt: "prompts"
+            case .function(let name): "functions/\(name)"
+            }
+        }
     }
 
     /// A kind of event at which a set-up can take effect.
@@ -27,7 +38,9 @@ package struct UnusedSetUp: Sendable {
 
         package var isEmpty: Bool { texts.isEmpty }
 
-        mutating func add(_ text: String) {
+        package init() {}
+
+        package mutating func add(_ text: String) {
             guard !texts.contains(text) else { return }
             if texts.count < 4 { texts.append(text) } else { hasMore = true }
         }
@@ -38,13 +51,15 @@ package struct UnusedSetUp: Sendable {
     package let occasion: Occasion
     /// Which occasions it is meant for. It is nil if the subject's name alone decides that.
     package let rule: FaultRule?
+    /// It is nil unless the subject is a prompt.
+    package var promptRow: PromptRow?
     package internal(set) var since: Instant
     package internal(set) var end: End?
     /// Whether the subject has been set up again, so that a later effect is not this one's.
     var isSuperseded = false
     /// Whether it is the stub of a prompt, and another stub of its table has answered.
-    var isInUsedTable = false
-    /// Whether a test has passed in its shared world since it was set up.
+    package internal(set) var isInUsedTable = false
+    /// Whether a test has ended in its shared world since it was set up.
     var isOfEarlierTest = false
 
     /// The events of its occasion that did not match its rule or its name.

@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import MockCore
 import Scheduler0MockSecrets
 import SweepPlanner
@@ -32,9 +33,9 @@ enum TestVerdict {
 
         // In a shared world, a later test may still use the set-up.
         let isOver = !isUnfinished && !(hasPassed && body.flag("continues"))
-        let wasSkipped = context.headers["X-Mock-Outcome"] == "skipped"
+        let excused = (context.headers["X-Mock-Excused"] ?? "").split(separator: " ").map { $0.percentDecoded() }
         let (now, missingPath, notes) = await world.withTurn { turn in
-            if hasPassed { turn.world.noteEndOfTest(wasSkipped: wasSkipped) }
+            if hasPassed { turn.world.noteEndOfTest(excusing: excused) }
             return (
                 turn.now, isUnfinished ? nil : world.missingPath.takeWarning(in: turn.observed),
                 isOver ? UnusedNote.take(from: world, in: turn) : []

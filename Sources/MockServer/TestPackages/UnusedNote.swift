@@ -34,7 +34,7 @@ struct UnusedNote: Sendable {
         let notes = unused.map { entry in
             let (kind, reason) = entry.reason(in: turn)
             let rows = entry.isTableRow ? tables[kind + entry.period, default: []] : []
-            let title = rows.count > 1 ? "\(rows[0].title) and others of its table" : entry.title
+            let title = rows.count > 1 ? UnusedSetUp.title(ofTable: rows) : entry.title
             return UnusedNote(
                 cause: "\(title): \(kind)\(entry.period)", sentence: "\(title) never took effect: \(reason)")
         }
@@ -62,8 +62,14 @@ extension UnusedSetUp {
         }
     }
 
+    fileprivate static func title(ofTable rows: [UnusedSetUp]) -> String {
+        var patterns = Examples()
+        for row in rows.compactMap(\.promptRow) { patterns.add("\"\(row.pattern)\"") }
+        return "the stubs of the prompts \(list(patterns))"
+    }
+
     /// Whether it is the stub of a prompt that no prompt has matched. Such stubs share one note.
-    fileprivate var isTableRow: Bool { promptPattern != nil && matchingEvents.isEmpty && lateEvents.isEmpty }
+    fileprivate var isTableRow: Bool { promptRow != nil && matchingEvents.isEmpty && lateEvents.isEmpty }
 
     fileprivate func reason(in turn: WorldTurn) -> (kind: String, text: String) {
         if occasion == .prompt, let reasonOfStub { return reasonOfStub }
@@ -74,8 +80,7 @@ extension UnusedSetUp {
         if !matchingEvents.isEmpty { return ("unsuitable", whyUnsuitable) }
         if !lateEvents.isEmpty { return ("late", "its duration had ended before \(Self.list(lateEvents))") }
         if end == .replaced, otherEvents.isEmpty {
-            let remedies = "\(remedyForReplacement); to have only the later one, do not set this one up for the test"
-            return ("replaced", "a later call replaced it; \(remedies)")
+            return ("replaced", "a later call replaced it; \(remediesForReplacement)")
         }
         let (none, unmatched, instead) = phrases
         let facts =
@@ -91,13 +96,14 @@ extension UnusedSetUp {
         if !lateEvents.isEmpty {
             let prompts = Self.list(lateEvents)
             if end == .replaced {
-                return ("replaced", "a later call replaced it before \(prompts); \(remedyForReplacement)")
+                return ("replaced", "a later call replaced it before \(prompts); \(remediesForReplacement)")
             }
             return ("late", "no prompt got its answer\(period); \(prompts) came later")
         }
         guard otherEvents.isEmpty else { return nil }
         let advice =
-            "set stubs up only in the tests that send a prompt (shared set-up belongs in a seed if it needs no such check)"
+            "set stubs up only in the tests that need their answers "
+            + "(shared set-up belongs in a seed if it needs no such check)"
         return ("no prompt", "\(phrases.none)\(period)\(otherFaultsClause); \(advice)")
     }
 
@@ -117,7 +123,8 @@ extension UnusedSetUp {
         case .run: ("no scheduled run fell due", "no run matched", "the runs were of")
         case .webhook: ("no webhook was sent", "no webhook matched", "the webhooks were for")
         case .sinkRequest: ("no sink received anything", "it received nothing", "the sinks that did are")
-        case .prompt: ("no prompt was answered", "no prompt got its answer", "the prompts were")
+        case .prompt:
+            ("no prompt was answered", "no prompt got its answer", "the prompts \(isInUsedTable ? "included" : "were")")
         case .functionCall: ("no function was called", "it was not called", "the calls were of")
         }
     }
@@ -131,7 +138,11 @@ extension UnusedSetUp {
         return "it did not apply to \(Self.list(matchingEvents))\(otherFaultsClause)\(effect ?? "")"
     }
 
-    private var remedyForReplacement: String {
+    private var remediesForReplacement: String {
+        "\(howToKeepBoth); to have only the later one, do not set this one up for the test"
+    }
+
+    private var howToKeepBoth: String {
         switch subject {
         case .fault:
             "to keep both, give the second a name of your own and the parameter fault=\(setting["fault"]?.text ?? "")"

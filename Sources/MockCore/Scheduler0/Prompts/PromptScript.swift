@@ -27,15 +27,13 @@ struct PromptScript {
     func answer(to prompt: String) -> ControlValues? { answers.first { Self.matches(prompt, $0.text("prompt") ?? "") } }
 
     func outcome(_ prompt: String, timezone: String, in engine: Engine) -> PromptEngine.Outcome? {
+        engine.setUps.noteTable { stub in answers.contains { $0.json == stub } }
         guard let answer = answer(to: prompt) else {
             engine.setUps.noteUnanswered(prompt) { Self.matches(prompt, $0) }
             return nil
         }
-        let pattern = answer.text("prompt") ?? ""
-        engine.setUps.noteAnswer(to: prompt, by: pattern) { other in
-            let isFallback = Self.matches(pattern, other) && !Self.matches(other, pattern)
-            return Self.matches(prompt, other) && !isFallback
-        }
+        let row = PromptRow(answer.json)
+        engine.setUps.noteAnswer(to: prompt, by: row) { Self.relation(of: $0, to: row, for: prompt) }
         if let decision = answer.text("decision") {
             let message = answer.text("message") ?? "scripted"
             return .refused(PromptEngine.Classified(text: prompt, decision: decision, reason: message))
@@ -51,6 +49,15 @@ struct PromptScript {
         }
         let reason = "request_with_temporal_signal"
         return .jobs(jobs, PromptEngine.Classified(text: prompt, decision: "allow", reason: reason))
+    }
+
+    private static func relation(of row: PromptRow, to answering: PromptRow, for prompt: String) -> PromptRow.Relation {
+        let isSpecialCase = matches(row.pattern, answering.pattern)
+        guard matches(prompt, row.pattern) else {
+            return isSpecialCase && row.olderStubs.contains(answering.stub) ? .missedException : .unrelated
+        }
+        let isFallback = matches(answering.pattern, row.pattern) && !isSpecialCase
+        return isFallback ? .unrelated : .hidden
     }
 
     /// The recurrence that best describes a five-field cron expression.
