@@ -22,7 +22,7 @@ def as_operator(request, url):
 
 
 @pytest.mark.parametrize(
-    "route, response", [("POST /jobs", Response(405, b"", {})), ("POST /local-executors", UNROUTED)])
+    "route, response", [("POST /jobs", Response(405, b"Method Not Allowed", {})), ("POST /local-executors", UNROUTED)])
 def test_a_lost_core_route_is_the_first_finding_and_a_baseline_accepts_it(contract, tmp_path, route, response):
     def check(*options):
         return contract(without(route), "--only", "executions", *options, routes=[route], handler=lambda *_: response)
@@ -65,9 +65,19 @@ def test_a_build_may_leave_the_optional_operations_out(contract):
 
 @pytest.mark.parametrize("response", [envelope(404, "no such route"), Response(403, b"<html>Forbidden</html>", {})])
 def test_another_router_may_say_in_its_own_words_that_it_lacks_one(contract, response):
-    route = "GET /cluster/dump/job-queues"
-    result = contract(without(route), "--only", "authentication", routes=[route], handler=lambda *_: response)
-    assert (result.code, outcomes(result)["dumpJobQueues needs a credential"]) == (0, "skipped"), result.text
+    routes = ["GET /cluster/dump/job-queues", TOKENS]
+    result = contract(
+        without(*routes), "--only", "authentication", routes=routes, handler=lambda *_: response, login="plain key")
+    assert result.code == 0, result.text
+    for name in ("dumpJobQueues", "addAccountTokens"):
+        assert outcomes(result)[f"{name} needs a credential"] == "skipped"
+
+
+def test_an_open_operations_own_404_is_not_taken_for_the_routers(contract):
+    route = "GET /accounts/{id}/tokens"
+    result = contract(
+        without(route), "--only", "authentication", routes=[route], handler=as_operator, login="plain key")
+    assert result.code == 1 and "getAccountTokens needs a credential: expected status 401, found 404" in result.text
 
 
 def test_an_open_operation_is_found_whatever_the_document_says_of_it(contract):

@@ -23,7 +23,7 @@ extension TestContext {
     /// Expects a 401 or 403 for this caller, also if the user's document lacks the operation or that status.
     func expectDenial(of operation: SuiteOperation, as caller: RawCaller, status: Int, _ word: String) async throws {
         let response = try await raw(operation.method, operation.path(), operation.invalidBody, as: caller)
-        if operation.isOmitted, !operation.isCore, response.showsAbsence(of: operation) {
+        if operation.isOmitted, !operation.isCore, try await showsAbsence(of: operation, response) {
             recorder.state.withLock { $0.seen.findings = [] }
             throw skipped(because: SkipReason.missingRoute)
         }
@@ -33,17 +33,22 @@ extension TestContext {
         }
         try expect(response, status: status, word)
     }
-}
 
-extension RawResponse {
     /// Whether a router or a gateway has kept the request from the operation, in whatever words.
-    fileprivate func showsAbsence(of operation: SuiteOperation) -> Bool {
-        let isFromAPI = json?["success"] != nil
-        switch status {
+    private func showsAbsence(of operation: SuiteOperation, _ response: RawResponse) async throws -> Bool {
+        let isFromAPI = response.json?["success"] != nil
+        switch response.status {
         case 403: return !isFromAPI
-        // The operation itself returns 404 for the unknown ID.
-        case 404: return !isFromAPI || !operation.hasPathParameter
-        default: return [405, 410, 501].contains(status)
+        case 404 where isFromAPI && operation.hasPathParameter: return try await isFromRouter(response, operation)
+        default: return [404, 405, 410, 501].contains(response.status)
         }
+    }
+
+    /// The operation itself returns 404 for the unknown ID, but would not say the same of a malformed one.
+    private func isFromRouter(_ notFound: RawResponse, _ operation: SuiteOperation) async throws -> Bool {
+        let body = operation.invalidBody?.serialized() ?? []
+        let request = rawRequest(operation.method, operation.path(id: "abc"), body, nil)
+        let probe = try await RawResponse(recorder.send(request, options.timeout, isRecorded: false).response)
+        return probe.status == 404 && probe.data.text == notFound.data.text.replacing("/\(RowID.unknown)", with: "/abc")
     }
 }

@@ -14,10 +14,13 @@ struct MissingRoutes: Sendable {
     func contains(_ operationID: String) -> Bool { missing[operationID] != nil }
 
     /// - Returns: Whether the response is the router's own 404 or 405, for an operation that has never succeeded.
-    mutating func note(_ exchange: RecordedExchange, of operationID: String) -> Bool {
+    mutating func note(_ exchange: RecordedExchange, of operation: SuiteOperation) -> Bool {
+        let operationID = operation.id
         guard exchange.method != "HEAD" else { return exchange.status == 404 && contains(operationID) }
         if let status = exchange.status, status < 300 { served.insert(operationID) }
-        guard exchange.isUnrouted, !served.contains(operationID) else { return false }
+        // If the document lacks the operation too, a 405 with any body is the router's.
+        let isUnrouted = exchange.isUnrouted || operation.isOmitted && exchange.status == 405
+        guard isUnrouted, !served.contains(operationID) else { return false }
         missing[operationID] = missing[operationID] ?? exchange
         return true
     }
@@ -27,9 +30,10 @@ struct MissingRoutes: Sendable {
         let operations = all.filter { contains($0.id) && $0.isRequired }
         guard !operations.isEmpty else { return }
         let omitted = names(of: operations.filter(\.isOmitted), in: all).joined(separator: ", ")
+        let kind = omitted.isEmpty ? "documented" : "required"
         var finding = Finding(
             .response, cause: Finding.missingRouteCause,
-            message: "no route for \(operations.count) of the documented operations: probably an older version"
+            message: "no route for \(operations.count) of the \(kind) operations: probably an older version"
                 + (omitted.isEmpty ? "" : "; every server needs \(omitted), whatever its document omits"),
             advice: "upgrade the server or fix the gateway's routes, or accept this with --baseline",
             severity: .violation)

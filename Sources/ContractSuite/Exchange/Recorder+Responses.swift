@@ -22,7 +22,7 @@ extension Recorder {
         state.withLock { state in
             state.report.exchangeCount += 1
             state.last = Recorded(exchange: exchange, operationID: operation?.id, json: json)
-            if let operation, state.routes.note(exchange, of: operation.id) {
+            if let operation, state.routes.note(exchange, of: operation) {
                 state.seen.skipReason = SkipReason.missingRoute
                 return
             }
