@@ -104,7 +104,7 @@ FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "tri
     ([TABLE, ASK_OTHER], 'the prompts were "Send the report every day at 9am"'),
     ([TABLE, ASK, ASK_OTHER], 'the prompts included "Send the report every day at 9am"'),
     ([TABLE, ASK, ASK_OTHER], 'the stubs of the prompts "Pay*", "Call*" never'),
-    ([stubs("Remind*"), stubs("Remind me", "Remind*"), ASK], '"Remind me" never took effect: no prompt got'),
+    ([stubs("Remind*"), stubs("Remind me", "Remind*"), ASK], '"Remind me" never took effect: a wider row'),
     ([TABLE, JOBS_FOR_ALL, ASK], '"Remind me*" never took effect: a later call replaced it'),
     ([stubs("Remind*", "Remind me*", "Pay*"), ASK], '"Remind me*" never took effect: an earlier stub answered'),
     ([stubs("*9am", "Remind me*"), ASK], "an earlier stub answered"),

@@ -44,7 +44,9 @@ extension SetUpLedger {
             if entry.end == nil { unused[index].isInUsedTable = true }
             switch (entry.end, relationOf(row)) {
             case (nil, .hidden): unused[index].matchingEvents.add("\"\(prompt)\"")
-            case (nil, .missedException): unused[index].otherEvents.add("\"\(prompt)\"")
+            case (nil, .missedException):
+                unused[index].isMissedException = true
+                unused[index].otherEvents.add("\"\(prompt)\"")
             // A test may replace a fixture's row, but a refusal that gives way to jobs is a lost edge case.
             case (.replaced, .hidden) where row.refuses && !answering.refuses:
                 unused[index].lateEvents.add("\"\(prompt)\"")

@@ -59,6 +59,8 @@ package struct UnusedSetUp: Sendable {
     var isSuperseded = false
     /// Whether it is the stub of a prompt, and another stub of its table has answered.
     package internal(set) var isInUsedTable = false
+    /// Whether it was added as an exception to a wider row of that table, which has answered.
+    package internal(set) var isMissedException = false
     /// Whether a test has ended in its shared world since it was set up.
     var isOfEarlierTest = false
 

@@ -100,6 +100,10 @@ extension UnusedSetUp {
             }
             return ("late", "no prompt got its answer\(period); \(prompts) came later")
         }
+        if isMissedException {
+            let fact = "a wider row answered instead; the prompts included \(Self.list(otherEvents))"
+            return ("exception", "\(fact); if that row was meant to answer, set the whole table up in one call")
+        }
         guard otherEvents.isEmpty else { return nil }
         let advice =
             "set stubs up only in the tests that need their answers "
@@ -146,7 +150,8 @@ extension UnusedSetUp {
         switch subject {
         case .fault:
             "to keep both, give the second a name of your own and the parameter fault=\(setting["fault"]?.text ?? "")"
-        case .outcomes, .sink, .prompt: "to keep both, list them in one call"
+        case .outcomes, .sink: "to keep both, list them in one call"
+        case .prompt: "to use both, send its prompt between the two calls"
         case .function: "let the job run between the two"
         }
     }
