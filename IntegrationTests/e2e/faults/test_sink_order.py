@@ -3,6 +3,7 @@
 import json
 import os
 from random import Random
+from urllib.parse import urljoin
 
 import pytest
 from support.crowded_sink import create_jobs
@@ -65,11 +66,13 @@ def test_each_fault_gives_the_same_result_again(scheduler0_mock, name, count):
 
 @pytest.mark.parametrize("urls", [
     ["/__sink/a/one", "/__sink/a/two"], ["/__sink/a", "/__sink/b"], ["/__sink/a?over=http", "/__sink/a"],
+    ["{alias}/__sink/a", "/__sink/a"],
 ], ids=" ".join)
 def test_several_urls_and_faults_give_the_same_result_and_replay(scheduler0_mock, cli, urls):
     world = scheduler0_mock
+    world.call("PUT", "aliases/current")
     for url in urls:
-        create_jobs(world, 36, url=url)
+        create_jobs(world, 36, url=url.format(alias=urljoin(world.url, "current")))
     script(world, "a", Random(SEED))
     world.fault("webhook-status", every=7)
     world.fault("webhook-twice", every=2)

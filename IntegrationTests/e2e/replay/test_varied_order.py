@@ -76,3 +76,9 @@ def test_results_are_excused_only_if_the_order_decided_them(
     output = replay(recording, lambda advance: advance.update(failed=advance["failed"] + 1), step=-2)
     assert "Not compared: the results of runs" in output if has_varied else output == 1
     assert replay(recording, change_spec) == 1
+
+
+def test_copies_that_raced_with_requests_over_http_replay_the_same_each_time(replay):
+    recording = read_recording(RELEASES / "cceba55/crowded-overlap.json.gz")
+    (output,) = {replay(recording, step=0) for _ in range(3)}
+    assert "other runs were retried" in output

@@ -47,11 +47,12 @@ extension World {
         return (executors ?? []).filter { $0.type == .webhookURL }
     }
 
-    /// Whether a webhook's URL is that of a sink of this world, with any login and query.
-    package func isForOwnSink(_ delivery: Delivery) -> Bool {
+    /// Whether a webhook's URL is that of a sink of this world, under any of its names and with any login and query.
+    package func isForOwnSink(_ delivery: Delivery, aliases: Set<String>) -> Bool {
         guard !delivery.isForwarded else { return false }
         let (url, sinks) = (URLParts(delivery.insideURL), URLParts(baseURL + "/__sink/"))
-        return url.hostAndPort == sinks.hostAndPort && url.path.hasPrefix(sinks.path)
+        let prefixes = [sinks.path] + aliases.map { "/worlds/\($0)/__sink/" }
+        return url.hostAndPort == sinks.hostAndPort && prefixes.contains { url.path.hasPrefix($0) }
     }
 
     package func usesOldRule(_ rule: OldRule) -> Bool { options.usesOldRule(rule) }

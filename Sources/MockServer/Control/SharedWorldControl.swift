@@ -29,7 +29,7 @@ enum SharedWorldControl {
 
     static func setAlias(_ context: ServerCall) async throws -> HTTPResponse {
         let alias = try alias(context)
-        _ = try await context.worlds.open(context.name)
+        try await context.worlds.open(context.name).actor.noteAlias(alias.text)
         context.worlds.setAlias(alias, of: context.name)
         return ControlResponse.done
     }

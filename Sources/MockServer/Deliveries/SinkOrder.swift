@@ -10,12 +10,16 @@ import NIOCore
 final class SinkOrder {
     /// One webhook's place in the line.
     final class Ticket {
+        fileprivate var isHandedOver = false
         fileprivate var goesOverHTTP = false
         fileprivate var sendsCopies = false
         /// Whether it has left the line until it may send its copies.
         fileprivate var waitsToCopy = false
         fileprivate var waiter: CheckedContinuation<Void, Never>?
     }
+
+    /// The other names under which the world's sinks can be reached.
+    var aliases: Set<String> = []
 
     private var current: Ticket?
     private var line = CircularBuffer<Ticket>()
@@ -28,12 +32,17 @@ final class SinkOrder {
     /// The number of webhooks that wait for another's turn to end.
     var blockedCount: Int { max(0, ticketCount - 1) }
 
+    /// Whether it is the turn of a webhook that was handed to its sink directly, and so waits for nothing.
+    var isMoving: Bool { (current ?? line.first)?.isHandedOver == true }
+
     /// Puts a webhook in line. Returns nil for one that can take real time, because no other may wait for it.
     func ticket(for delivery: Delivery, _ sinkResponse: SinkResponse?, in world: World) -> Ticket? {
         guard world.isClockFrozen, delivery.fault?.pause ?? .zero == .zero else { return nil }
         let ticket = Ticket()
+        ticket.isHandedOver = sinkResponse != nil
         if sinkResponse == nil {
-            guard world.isForOwnSink(delivery), !world.usesOldRule(.indirectWebhooksTakeNoTurns) else { return nil }
+            let isForOwnSink = world.isForOwnSink(delivery, aliases: aliases)
+            guard isForOwnSink, !world.usesOldRule(.indirectWebhooksTakeNoTurns) else { return nil }
             ticket.goesOverHTTP = delivery.fault == nil
         } else if delivery.copies != nil, !world.usesOldRule(.copiesAreSentTogether) {
             ticket.sendsCopies = true

@@ -41,6 +41,7 @@ struct Replayer {
         defer { actor.moves.timesOutWorkers = true }
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
+            if let alias = step.action.worldNameAtSink { actor.noteAlias(alias) }
             events.append((step.order, index, nil))
             if let response = step.response { events.append((response.order, index, response)) }
         }
@@ -78,7 +79,7 @@ struct Replayer {
         case .variant(let id): world.sweep.beginRun(try? Variant(id: id, .builtIn), in: actor.turn)
         case .webhook(let id, _, let body):
             if !actor.turn.world.isClockFrozen { tick(actor) }
-            await wait(actor) { client.body(ofWaiting: id) != nil }
+            await wait(actor) { client.body(ofWaiting: id) != nil && !actor.sinkOrder.isMoving }
             guard let sent = client.body(ofWaiting: id) else {
                 return verdict.unmatchedWebhook("the webhook was not sent")
             }
@@ -87,7 +88,7 @@ struct Replayer {
         case .request(let target, var call):
             if verdict.isOlder { call.recordedResponse = step.response?.body }
             // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
-            await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
+            await wait(actor) { actor.openDeliveryCount <= client.waitingCount && !actor.sinkOrder.isMoving }
             let begun = client.requestsBegun
             let pending = PendingRequest()
             let task = Task { [router, world, call] in
@@ -169,6 +170,12 @@ struct Replayer {
 }
 
 extension Recording.Action {
+    /// The name under which a request to a sink has reached the world. A recording has no other trace of an alias.
+    fileprivate var worldNameAtSink: String? {
+        guard case .request(.sink, let call) = self, call.path.hasPrefix("/worlds/") else { return nil }
+        return call.path.split(separator: "/").dropFirst().first.map(String.init)
+    }
+
     var title: String {
         switch self {
         case .request(let target, let call): "\(call.method) \(target == .control ? "/__admin" : "")\(call.path)"

@@ -41,7 +41,11 @@ struct VariedOrder: Sendable {
     }
 
     /// Notes a webhook that is a step of the recording.
-    mutating func noteStep(_ delivery: Delivery) { if canVary { recorded.insert(delivery.id) } }
+    mutating func noteStep(_ delivery: Delivery) {
+        guard canVary else { return }
+        recorded.insert(delivery.id)
+        if affectsResults, delivery.isForSink, delivery.cause.attempt > 1 { affectsRetries = true }
+    }
 
     /// - Parameter isLast: Whether no other webhook is under way.
     mutating func note(_ completed: CompletedDelivery, isLast: Bool) {

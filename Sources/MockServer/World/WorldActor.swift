@@ -44,7 +44,8 @@ actor WorldActor {
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
     /// The deliveries that are under way, apart from those that wait for their turn at a sink.
-    var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns - extraWebhooks.order.blockedCount }
+    var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns - sinkOrder.blockedCount }
+    var sinkOrder: SinkOrder { extraWebhooks.order }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
     var isStopped: Bool { moves.stopResponse != nil }
@@ -204,6 +205,8 @@ actor WorldActor {
         return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
     }
 
+    func noteAlias(_ name: String) { sinkOrder.aliases.insert(name) }
+
     /// Sends one webhook to its receiver, without extra copies and without logging it.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
         // Under a frozen clock a sink is deterministic, so its response need not be recorded.
@@ -245,10 +248,10 @@ actor WorldActor {
             let delivery = prepared(next)
             let start = clock.uptime
             let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
-            let ticket = extraWebhooks.order.ticket(for: delivery, sinkResponse, in: world)
+            let ticket = sinkOrder.ticket(for: delivery, sinkResponse, in: world)
             let task = Task {
-                await extraWebhooks.order.enter(ticket, in: self)
-                defer { extraWebhooks.order.leave(ticket) }
+                await sinkOrder.enter(ticket, in: self)
+                defer { sinkOrder.leave(ticket) }
                 if ticket != nil, Task.isCancelled { return settle(delivery, .init(outcome: .cancelled), since: start) }
                 if let early = earlyWebhooks.takeUnlogged(for: delivery) {
                     return settle(early.row, await early.outcome.value, since: start)
