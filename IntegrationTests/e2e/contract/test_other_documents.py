@@ -88,7 +88,9 @@ def test_no_document_hides_a_lost_core_route_or_a_missing_access_check(contract,
         handler=lambda request, _: UNROUTED if is_for(lost, request) else envelope(400, "invalid request"))
     assert result.code == 1 and re.search(r"^1\. BREACH no route for 1 ", result.text, re.M), result.text
     logins = [each["outcome"] for each in result.report["checks"] if each["name"].endswith("needs a credential")]
-    assert Counter(logins) == {"passed": len(guarded) - 2, "failed": 1, "skipped": 1}
+    # The System account cannot delete a project, so `createProject` is skipped there, as is the lost route.
+    skipped = 2 if LOGINS[seed % 5] == "operator in 1" else 1
+    assert Counter(logins) == {"passed": len(guarded) - 1 - skipped, "failed": 1, "skipped": skipped}
     # Only an operation's first check reports its fault.
     scopes = {each["name"].split(" needs ")[0]: each["outcome"]
               for each in reversed(result.report["checks"]) if each["name"].endswith("is not enough")}
