@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from support.cluster_stand_in import LOGIN, OPERATOR, Response, envelope, mock, run
 from support.document_runs import UNROUTED, outcomes, runner, without
-from support.other_documents import UNUSED_ID, add_operation, operations, our_document
+from support.other_documents import UNUSED_ID, add_operation, is_for, operations, our_document
 
 pytestmark = pytest.mark.any_pytest
 TOKENS = "PUT /accounts/{id}/tokens/add"
@@ -19,6 +19,10 @@ def contract(tmp_path):
 
 def as_operator(request, url):
     return replace(request, headers=LOGIN).send(url)
+
+
+def page(status):
+    return Response(status, b"<html>The gateway's page</html>", {"Content-Type": "text/html"})
 
 
 @pytest.mark.parametrize(
@@ -63,21 +67,39 @@ def test_a_build_may_leave_the_optional_operations_out(contract):
     assert {each.headers["X-Account-ID"] for each in result.all if each.path == "/projects" and each.body} == {"457"}
 
 
-@pytest.mark.parametrize("response", [envelope(404, "no such route"), Response(403, b"<html>Forbidden</html>", {})])
-def test_another_router_may_say_in_its_own_words_that_it_lacks_one(contract, response):
-    routes = ["GET /cluster/dump/job-queues", TOKENS]
+def test_a_router_or_a_gateway_may_say_in_its_own_way_that_it_lacks_one(contract):
+    responses = {
+        "PUT /accounts/{id}/feature": envelope(404, "no such route"),
+        "DELETE /accounts/{id}/feature": Response(404, b'{"detail": "Not Found"}'),
+        "GET /accounts/{id}/tokens": envelope(403, "blocked"),
+        "GET /accounts/{id}/execution-count": envelope(401, "blocked"),
+        "GET /cluster/dump/job-queues": page(403),
+        "GET /cluster/dump/job-queue-versions": page(401),
+        "GET /cluster/dump/schedule-queue": page(200),
+        "GET /cluster/list-nodes": Response(302, b"", {"Location": "/login"}),
+        "POST /accounts": page(503),
+        TOKENS: envelope(503, "this build has no tokens"),
+    }
+
+    def handler(request, _):
+        return next(response for route, response in responses.items() if is_for(route, request))
+
     result = contract(
-        without(*routes), "--only", "authentication", routes=routes, handler=lambda *_: response, login="plain key")
-    assert result.code == 0, result.text
-    for name in ("dumpJobQueues", "addAccountTokens"):
-        assert outcomes(result)[f"{name} needs a credential"] == "skipped"
+        without(*responses), "--only", "authentication,scopes", routes=responses, handler=handler, login="plain key")
+    assert result.code == 0 and "a route which the server lacks" in result.text.splitlines()[-1], result.text
+    assert result.text.count("an access check did not reach") == len(responses)
+    assert set(outcomes(result).values()) == {"passed", "skipped"}
 
 
-def test_an_open_operations_own_404_is_not_taken_for_the_routers(contract):
+@pytest.mark.parametrize("status, handler", [
+    (404, as_operator), (500, lambda *_: page(500)),
+    (403, lambda request, url: request.send(url) if "X-API-Key" in request.headers else envelope(403, "log in")),
+])
+def test_an_operations_own_wrong_response_is_not_taken_for_the_routers(contract, status, handler):
     route = "GET /accounts/{id}/tokens"
-    result = contract(
-        without(route), "--only", "authentication", routes=[route], handler=as_operator, login="plain key")
-    assert result.code == 1 and "getAccountTokens needs a credential: expected status 401, found 404" in result.text
+    result = contract(without(route), "--only", "authentication", routes=[route], handler=handler, login="plain key")
+    assert result.code == 1 and outcomes(result)["getAccountTokens needs a credential"] == "failed", result.text
+    assert re.search(rf"^1\. BREACH .*{status}", result.text, re.M), result.text
 
 
 def test_an_open_operation_is_found_whatever_the_document_says_of_it(contract):
@@ -108,7 +130,7 @@ def test_a_document_without_operations_is_refused(tmp_path):
 @pytest.mark.parametrize("reads_account, code", [(True, 0), (False, 1)])
 def test_a_nested_read_may_refuse_an_unknown_account_for_its_unknown_row(contract, reads_account, code):
     def handler(request, url):
-        if reads_account:
+        if reads_account and request.headers.get("X-Account-ID") != "0":
             return replace(request, target=f"/api/v1/projects/{UNUSED_ID}").send(url)
         return envelope(404, "no such project")
 

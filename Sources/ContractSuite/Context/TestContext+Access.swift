@@ -22,9 +22,14 @@ extension TestContext {
 
     /// Expects a 401 or 403 for this caller, also if the user's document lacks the operation or that status.
     func expectDenial(of operation: SuiteOperation, as caller: RawCaller, status: Int, _ word: String) async throws {
+        let mayBeAbsent = operation.isOmitted && !operation.isCore
+        recorder.state.withLock { $0.seen.routeMayBeAbsent = mayBeAbsent }
         let response = try await raw(operation.method, operation.path(), operation.invalidBody, as: caller)
-        if operation.isOmitted, !operation.isCore, try await showsAbsence(of: operation, response) {
-            recorder.state.withLock { $0.seen.findings = [] }
+        if mayBeAbsent, try await showsAbsence(of: operation, response, expected: status) {
+            recorder.state.withLock { state in
+                state.seen.findings = []
+                state.routes.unreached.insert(operation.id)
+            }
             throw skipped(because: SkipReason.missingRoute)
         }
         if response.status == status, operation.isOmitted || !operation.documents(status) {
@@ -35,20 +40,30 @@ extension TestContext {
     }
 
     /// Whether a router or a gateway has kept the request from the operation, in whatever words.
-    private func showsAbsence(of operation: SuiteOperation, _ response: RawResponse) async throws -> Bool {
+    private func showsAbsence(of operation: SuiteOperation, _ response: RawResponse, expected: Int) async throws -> Bool
+    {
+        func isRepeated(forID id: String = String(RowID.unknown), as caller: RawCaller) async throws -> Bool {
+            let body = operation.invalidBody?.serialized() ?? []
+            let request = rawRequest(operation.method, operation.path(id: id), body, caller)
+            let probe = try await RawResponse(recorder.send(request, options.timeout, isRecorded: false).response)
+            let message = response.data.text.replacing("/\(RowID.unknown)", with: "/\(id)")
+            return probe.status == response.status && probe.data.text == message
+        }
         let isFromAPI = response.json?["success"] != nil
         switch response.status {
-        case 403: return !isFromAPI
-        case 404 where isFromAPI && operation.hasPathParameter: return try await isFromRouter(response, operation)
-        default: return [404, 405, 410, 501].contains(response.status)
+        case 200:
+            // A web application may serve its page at every unknown path.
+            return response.source.flatMap { GatewayFault($0.exchange) } == .ownPage(status: 200)
+        case 401, 403:
+            guard isFromAPI else { return true }
+            guard response.status != expected else { return false }
+            // A blocked path gives the same response with and without a login.
+            return try await isRepeated(as: expected == 401 ? .client(client) : .nobody)
+        case 404 where isFromAPI && operation.hasPathParameter:
+            // The operation itself returns 404 for the unknown ID, but would not say the same of a malformed one.
+            return try await isRepeated(forID: "abc", as: .client(client))
+        case 300..<400, 404, 405, 410, 501...504: return true
+        default: return false
         }
-    }
-
-    /// The operation itself returns 404 for the unknown ID, but would not say the same of a malformed one.
-    private func isFromRouter(_ notFound: RawResponse, _ operation: SuiteOperation) async throws -> Bool {
-        let body = operation.invalidBody?.serialized() ?? []
-        let request = rawRequest(operation.method, operation.path(id: "abc"), body, nil)
-        let probe = try await RawResponse(recorder.send(request, options.timeout, isRecorded: false).response)
-        return probe.status == 404 && probe.data.text == notFound.data.text.replacing("/\(RowID.unknown)", with: "/abc")
     }
 }

@@ -8,6 +8,8 @@ struct MissingRoutes: Sendable {
     private var served: Set<String> = []
     /// The deprecated operations whose absence a skipped check has reported.
     var reportedAsOptional: Set<String> = []
+    /// The optional operations that a check for 401 or 403 did not reach. A scenario that needs one still tries it.
+    var unreached: Set<String> = []
 
     func hasServed(_ operationID: String) -> Bool { served.contains(operationID) }
 

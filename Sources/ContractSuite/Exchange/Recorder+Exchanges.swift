@@ -171,6 +171,9 @@ extension Recorder {
         return state.withLock { state in
             // After giving up, the clean-up tries each request once.
             guard state.end == nil else { return .take }
+            if state.seen.routeMayBeAbsent, retryAfter == nil, (502...504).contains(exchange.status ?? 0) {
+                return .take
+            }
             state.counterWrites.note(exchange)
             if fault == nil, state.availability.takesNoWrites(exchange) { state.end = Availability.noWrites }
             let step = state.pace.step(

@@ -22,8 +22,14 @@ enum UntriedParts {
             }
         }
         lines += fields.subtracting(stored).map { "\($0), which the suite never set and read back" }
-        let absent = operations.omitted.filter { routes.contains($0.id) && !$0.isDeprecated && !$0.isCore }
-        lines += absent.map { "\($0.contract.nameAndRoute), which neither your document nor the server has" }
+        let optional = operations.omitted.filter { !$0.isDeprecated && !$0.isCore }
+        let absent = optional.filter { routes.contains($0.id) || routes.unreached.contains($0.id) }
+        for operation in absent {
+            let reason =
+                routes.contains(operation.id)
+                ? "neither your document nor the server has" : "your document lacks, and an access check did not reach"
+            lines.append("\(operation.contract.nameAndRoute), which \(reason)")
+        }
         for line in lines { recorder.change { $0.addUnchecked(partOfDocument: line) } }
         guard !operations.omitted.isEmpty else { return }
         recorder.change {

@@ -23,9 +23,9 @@ enum AccountHeaderScenario {
                         headers + [value.map { HeaderField("X-Account-ID", $0) }].compactMap(\.self))
                     let answer = try await test.raw(
                         operation.method, operation.path(), operation.invalidBody, as: caller)
-                    // The row that a parameter names is unknown too, and the request may be refused for either.
+                    // If the account is unknown and the row in the path too, the request may be refused for either.
                     let namesRow = operation.isCustom && operation.path() != operation.pathTemplate
-                    if namesRow, value == String(RowID.unknown), answer.status == 404 { return }
+                    if namesRow, value.flatMap({ Int64($0) }) != nil, answer.status == 404 { return }
                     try test.expect(answer, status: 400, word)
                 }
             }
