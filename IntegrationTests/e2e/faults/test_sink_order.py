@@ -93,6 +93,18 @@ def test_the_order_does_not_depend_on_other_receivers(scheduler0_mock):
     assert jobs_at_sink(world) == [*range(41, 71)] * 2
 
 
+@pytest.mark.parametrize("url", ["/__sink/audit", "/__sink/audit?over=http"])
+def test_a_handler_sees_all_webhooks_that_sinks_get_at_its_instant(scheduler0_mock, cli, url):
+    world, counts = scheduler0_mock, []
+    create_jobs(world, 1)
+    create_jobs(world, 80, url=url)
+    world.deliver_to(lambda _: counts.append(len(world.sink("audit").received())))
+    world.advance(hours=3)
+    assert counts == [80, 160, 240]
+    cli("save", "bug.json", "--url", world.url, check=True)
+    assert "every response matches" in cli("replay", "bug.json").stdout
+
+
 @pytest.mark.parametrize("name, rule, status, expected", [
     ("webhook-twice", {"times": 4}, 200, {1: 0, 2: 39, 3: 40}),
     ("webhook-overlap", {"every": 5}, 200, {5: 4, 10: 39, 15: 40}),

@@ -78,6 +78,22 @@ def test_results_are_excused_only_if_the_order_decided_them(
     assert replay(recording, change_spec) == 1
 
 
+@pytest.mark.parametrize("revision, count, has_raced", [(12, 40, True), (12, 32, False), (13, 40, False)])
+def test_a_handler_may_have_read_a_sink_while_its_webhooks_arrived(scheduler0_mock, replay, revision, count, has_raced):
+    def read_early(page):
+        page.update(total=page["total"] - 1, received=page["received"][:-1])
+
+    world = scheduler0_mock
+    create_jobs(world, 1)
+    create_jobs(world, count, url="/__sink/audit")
+    world.deliver_to(lambda _: world.call("GET", "sinks/audit") and None)
+    world.advance(hours=1)
+    recording = world.call("GET", "recording") | {"revision": revision}
+    output = replay(recording, read_early)
+    assert "Not compared: the order of a sink's webhooks" in output if has_raced else output == 1
+    assert replay(recording, change_spec) == 1
+
+
 def test_copies_that_raced_with_requests_over_http_replay_the_same_each_time(replay):
     recording = read_recording(RELEASES / "cceba55/crowded-overlap.json.gz")
     (output,) = {replay(recording, step=0) for _ in range(3)}

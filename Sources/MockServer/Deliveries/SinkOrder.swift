@@ -28,9 +28,11 @@ final class SinkOrder {
     /// The webhooks that have copies. The first may send them.
     private var copiers = CircularBuffer<Ticket>()
     private var ticketCount = 0
+    /// The webhooks without a ticket that wait for all those with one.
+    private var others: [CheckedContinuation<Void, Never>] = []
 
     /// The number of webhooks that wait for another's turn to end.
-    var blockedCount: Int { max(0, ticketCount - 1) }
+    var blockedCount: Int { max(0, ticketCount - 1) + others.count }
 
     /// Whether it is the turn of a webhook that was handed to its sink directly, and so waits for nothing.
     var isMoving: Bool { (current ?? line.first)?.isHandedOver == true }
@@ -53,9 +55,12 @@ final class SinkOrder {
         return ticket
     }
 
-    /// Waits until the webhook may begin.
+    /// Waits until the webhook may begin. One without a ticket comes last, because its handler may use a sink.
     func enter(_ ticket: Ticket?, in actor: isolated WorldActor) async {
-        guard let ticket else { return }
+        guard let ticket else {
+            if ticketCount > 0 { await withCheckedContinuation { others.append($0) } }
+            return
+        }
         if current == nil { callNext() }
         await awaitTurn(ticket, in: actor)
         if ticket.sendsCopies { await awaitEarlierCopiers(ticket, in: actor) }
@@ -82,6 +87,7 @@ final class SinkOrder {
         ticketCount -= 1
         if ticket.sendsCopies { callNextCopier() }
         callNext()
+        if ticketCount == 0 { for other in exchange(&others, with: []) { other.resume() } }
     }
 
     private func awaitTurn(_ ticket: Ticket, in actor: isolated WorldActor) async {

@@ -66,7 +66,7 @@ package struct ReplayVerdict: Sendable {
             return compare(index, recorded: recorded.body, replayed: replayed.recordedBody, in: world)
         }
         if case .request(.sink, let call) = steps[index].action,
-            URLParts(call.path).sinkName.map(variedOrder().hasRace) == true
+            variedOrder().affectsResults || URLParts(call.path).sinkName.map(variedOrder().hasRace) == true
         {
             stepsWithOtherResults.append(index + 1)
             return nil
@@ -119,7 +119,7 @@ package struct ReplayVerdict: Sendable {
 
     private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int) -> Bool {
         let order = variedOrder()
-        if sink.differsOnly(in: order) {
+        if sink.differsOnly(in: order) || sink.wasReadEarly(in: order) {
             reorderedSteps.append(index + 1)
             return true
         }

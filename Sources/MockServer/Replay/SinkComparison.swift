@@ -36,11 +36,18 @@ struct SinkComparison {
         }
     }
 
+    /// Whether the page was read while webhooks were arriving, and the sink has got each one that is on it.
+    func wasReadEarly(in order: VariedOrder) -> Bool {
+        order.hasRace(at: replayed.plainText("name")[...]) && hasRecordedWebhooks { _ in false }
+    }
+
     /// Whether the sink has got each recorded webhook, apart from what the results of earlier attempts decide.
-    var differsOnlyInResults: Bool {
+    var differsOnlyInResults: Bool { hasRecordedWebhooks(apartFrom: \.dependsOnResults) }
+
+    private func hasRecordedWebhooks(apartFrom isExcused: (BodyDifference) -> Bool) -> Bool {
         let byJob = Dictionary(grouping: wholeSink, by: Self.job)
         return Self.rows(of: recorded).allSatisfy { row in
-            byJob[Self.job(of: row), default: []].contains { Self.differences(row, $0).allSatisfy(\.dependsOnResults) }
+            byJob[Self.job(of: row), default: []].contains { Self.differences(row, $0).allSatisfy(isExcused) }
         }
     }
 
@@ -58,6 +65,8 @@ extension BodyDifference {
     /// Whether this part of a webhook changes if an earlier attempt or copy gets another response.
     var dependsOnResults: Bool {
         guard let field = path.last, !path.contains("data") else { return false }
-        return field.hasPrefix("lastExecution") || ["at", "x-mock-now", "x-webhook-secret"].contains(field)
+        // The number of earlier attempts decides which ones a fault gives copies.
+        let ofCopies = ["x-mock-urgent", "x-webhook-secret"]
+        return field.hasPrefix("lastExecution") || (["at", "x-mock-now"] + ofCopies).contains(field)
     }
 }

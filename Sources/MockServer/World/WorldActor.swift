@@ -43,7 +43,7 @@ actor WorldActor {
     /// After changing the world through this, call ``worldChanged()``.
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
-    /// The deliveries that are under way, apart from those that wait for their turn at a sink.
+    /// The deliveries that are under way, apart from those that wait for webhooks to sinks.
     var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns - sinkOrder.blockedCount }
     var sinkOrder: SinkOrder { extraWebhooks.order }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
@@ -246,13 +246,13 @@ actor WorldActor {
         deliveries.append(launched)
         while !isStopped, let next = deliveries.popStartable() {
             let delivery = prepared(next)
-            let start = clock.uptime
             let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
             let ticket = sinkOrder.ticket(for: delivery, sinkResponse, in: world)
             let task = Task {
                 await sinkOrder.enter(ticket, in: self)
                 defer { sinkOrder.leave(ticket) }
-                if ticket != nil, Task.isCancelled { return settle(delivery, .init(outcome: .cancelled), since: start) }
+                let start = clock.uptime
+                if Task.isCancelled { return settle(delivery, .init(outcome: .cancelled), since: start) }
                 if let early = earlyWebhooks.takeUnlogged(for: delivery) {
                     return settle(early.row, await early.outcome.value, since: start)
                 }
