@@ -58,7 +58,9 @@ OUTCOMES = control("PUT", "executors/456/outcomes", outcomes=[{"result": "failur
 ASK = api("POST", "ai/prompt", {"prompt": "Remind me every day at 9am"})
 ASK_OTHER = api("POST", "ai/prompt", {"prompt": "Send the report every day at 9am"})
 TABLE = stubs("Pay*", "Remind me*", "Call*")
-JOBS_FOR_ALL = control("PUT", "prompts", answers=[{"prompt": "*", "jobs": [{"cronExpression": "0 9 * * *"}]}])
+LONG_TABLE = [f"Pay invoice {number}" for number in range(100)]
+ANY_PROMPT = {"prompt": "*", "jobs": [{"cronExpression": "0 9 * * *"}]}
+JOBS_FOR_ALL = control("PUT", "prompts", answers=[ANY_PROMPT])
 FORWARD = control("PUT", "forwarding", to="http://127.0.0.1:1", path="/hook")  # No job runs after it.
 AUDIT = api("POST", "executors", {
     "name": "audit", "type": "webhook_url", "webhookUrl": "/__sink/audit", "webhookMethod": "POST", "createdBy": "me"})
@@ -108,6 +110,10 @@ FLASK_JOB = api("POST", "/scheduler/jobs", {"id": "tea", "func": "app:tea", "tri
     ([TABLE, JOBS_FOR_ALL, ASK], '"Remind me*" never took effect: a later call replaced it'),
     ([stubs("Remind*", "Remind me*", "Pay*"), ASK], '"Remind me*" never took effect: an earlier stub answered'),
     ([stubs("*9am", "Remind me*"), ASK], "an earlier stub answered"),
+    ([JOBS_FOR_ALL, control("PUT", "prompts", answers=[ANY_PROMPT, {"prompt": "*", "decision": "clarify"}]), ASK],
+     "an earlier stub answered"),
+    ([stubs("Remind*", *LONG_TABLE, "Remind me*"), ASK], "an earlier stub answered"),
+    ([stubs("Remind*", *LONG_TABLE), sink("quickstart", 500), ASK], "no sink received anything"),
     ([TABLE, stubs("Send*"), ASK, ASK_OTHER], '"Remind me*" never took effect: a later call replaced it'),
     ([control("PUT", "functions/app:tee", result="raises"), FLASK_JOB, DAY], "the calls were of app:tea"),
     ([stubs("Send with password=hunter2hunter2")], "password=***"),
@@ -145,6 +151,7 @@ def test_the_note_gives_the_reason(scheduler0_mock, steps, reason):
     [stubs("*"), stubs("Pay*", "Remind*", "*"), ASK],
     [TABLE, JOBS_FOR_ALL, ASK_OTHER],
     [JOBS_FOR_ALL, TABLE, ASK],
+    [JOBS_FOR_ALL, control("PUT", "prompts", answers=[{"prompt": "*", "decision": "clarify"}, ANY_PROMPT]), ASK],
     [TABLE, ASK, control("DELETE", "prompts")],
     [TABLE, stubs("Remind*"), ASK],
     [stubs("Remind me*", "Remind*", "*"), ASK],

@@ -38,7 +38,11 @@ extension SetUpLedger {
     package mutating func noteAnswer(
         to prompt: String, by answering: PromptRow, relationOf: (PromptRow) -> PromptRow.Relation
     ) {
-        use(.prompt(answering.pattern))
+        // A later call has tried to replace the answering row, but has left it in front of the new one.
+        let hidesReplacement =
+            unused.contains { $0.isSuperseded && $0.promptRow?.stub == answering.stub }
+            && !unused.contains { !$0.isSuperseded && $0.promptRow?.stub == answering.stub }
+        if !hidesReplacement { use(.prompt(answering.pattern)) }
         for (index, entry) in unused.enumerated() {
             guard let row = entry.promptRow else { continue }
             if entry.end == nil { unused[index].isInUsedTable = true }

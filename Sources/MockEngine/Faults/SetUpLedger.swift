@@ -7,13 +7,16 @@ package struct SetUpLedger: Sendable {
 
     /// A world that belongs to no test is never asked for its entries.
     private static let limit = 100
+    /// The rows of tables are counted apart, because most are spare and must not crowd other set-up out.
+    private static let promptLimit = 1_000
 
     package mutating func add(_ new: UnusedSetUp) {
         var new = new
         new.isOfEarlierTest = unused.contains { $0.isOfEarlierTest && $0.isMerelyRepeated(by: new) }
         unused.removeAll { $0.isMerelyRepeated(by: new) }
         replace(new.subject)
-        if unused.count < Self.limit { unused.append(new) }
+        let count = unused.count { ($0.occasion == .prompt) == (new.occasion == .prompt) }
+        if count < (new.occasion == .prompt ? Self.promptLimit : Self.limit) { unused.append(new) }
     }
 
     /// Notes that the subject has been set up again.

@@ -102,7 +102,7 @@ extension UnusedSetUp {
         }
         if isMissedException {
             let fact = "a wider row answered instead; the prompts included \(Self.list(otherEvents))"
-            return ("exception", "\(fact); if that row was meant to answer, set the whole table up in one call")
+            return ("exception", "\(fact); if the wider row is right, set the whole table up in one call")
         }
         guard otherEvents.isEmpty else { return nil }
         let advice =
