@@ -77,6 +77,7 @@ def test_a_router_or_a_gateway_may_say_in_its_own_way_that_it_lacks_one(contract
         "GET /cluster/dump/job-queue-versions": page(401),
         "GET /cluster/dump/schedule-queue": page(200),
         "GET /cluster/list-nodes": Response(302, b"", {"Location": "/login"}),
+        "GET /cluster/dump/job-executions-cache": Response(200, b"", {}),
         "POST /accounts": page(503),
         TOKENS: envelope(503, "this build has no tokens"),
     }
@@ -100,6 +101,14 @@ def test_an_operations_own_wrong_response_is_not_taken_for_the_routers(contract,
     result = contract(without(route), "--only", "authentication", routes=[route], handler=handler, login="plain key")
     assert result.code == 1 and outcomes(result)["getAccountTokens needs a credential"] == "failed", result.text
     assert re.search(rf"^1\. BREACH .*{status}", result.text, re.M), result.text
+
+
+def test_one_failure_of_a_gateway_does_not_show_that_an_operation_is_absent(contract):
+    route, failures = "GET /accounts/{id}/tokens", [page(502)]
+    result = contract(
+        without(route), "--only", "authentication", routes=[route], login="plain key",
+        handler=lambda request, url: failures.pop() if failures else as_operator(request, url))
+    assert result.code == 1 and outcomes(result)["getAccountTokens needs a credential"] == "failed", result.text
 
 
 def test_an_open_operation_is_found_whatever_the_document_says_of_it(contract):

@@ -25,7 +25,7 @@ extension TestContext {
         let mayBeAbsent = operation.isOmitted && !operation.isCore
         recorder.state.withLock { $0.seen.routeMayBeAbsent = mayBeAbsent }
         let response = try await raw(operation.method, operation.path(), operation.invalidBody, as: caller)
-        if mayBeAbsent, try await showsAbsence(of: operation, response, expected: status) {
+        if mayBeAbsent, try await showsAbsence(of: operation, response, to: caller, expected: status) {
             recorder.state.withLock { state in
                 state.seen.findings = []
                 state.routes.unreached.insert(operation.id)
@@ -40,8 +40,9 @@ extension TestContext {
     }
 
     /// Whether a router or a gateway has kept the request from the operation, in whatever words.
-    private func showsAbsence(of operation: SuiteOperation, _ response: RawResponse, expected: Int) async throws -> Bool
-    {
+    private func showsAbsence(
+        of operation: SuiteOperation, _ response: RawResponse, to caller: RawCaller, expected: Int
+    ) async throws -> Bool {
         func isRepeated(forID id: String = String(RowID.unknown), as caller: RawCaller) async throws -> Bool {
             let body = operation.invalidBody?.serialized() ?? []
             let request = rawRequest(operation.method, operation.path(id: id), body, caller)
@@ -52,8 +53,9 @@ extension TestContext {
         let isFromAPI = response.json?["success"] != nil
         switch response.status {
         case 200:
-            // A web application may serve its page at every unknown path.
-            return response.source.flatMap { GatewayFault($0.exchange) } == .ownPage(status: 200)
+            // For an unknown path, a gateway may return nothing, and a web application its page.
+            let fault = response.source.flatMap { GatewayFault($0.exchange) }
+            return response.body.isEmpty || fault == .ownPage(status: 200)
         case 401, 403:
             guard isFromAPI else { return true }
             guard response.status != expected else { return false }
@@ -62,7 +64,8 @@ extension TestContext {
         case 404 where isFromAPI && operation.hasPathParameter:
             // The operation itself returns 404 for the unknown ID, but would not say the same of a malformed one.
             return try await isRepeated(forID: "abc", as: .client(client))
-        case 300..<400, 404, 405, 410, 501...504: return true
+        case 502...504: return try await isRepeated(as: caller)
+        case 300..<400, 404, 405, 410, 501: return true
         default: return false
         }
     }
