@@ -191,7 +191,7 @@ extension TestWorld.Fault {
     /// either is accepted.
     public static let webhookOverlap = Self("webhook-overlap")
     /// Sends a copy with a wrong secret before the real webhook. If the receiver rejects that copy, it also gets one
-    /// without a secret.
+    /// without a secret. A sink gets the real webhook first.
     public static let wrongSecret = Self("wrong-secret")
     /// Sends the webhook of a new job that is due within 10 s before `POST /jobs` has returned.
     public static let webhookEarly = Self("webhook-early")

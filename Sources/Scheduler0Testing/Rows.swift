@@ -158,7 +158,8 @@ extension TestWorld {
         public let outcome: Outcome
         /// Why the attempt failed; nil if it succeeded.
         public let reason: String?
-        /// The names of the faults that affected the webhook, separated by commas; nil if none did.
+        /// The names of the faults that affected the webhook, separated by commas; nil if none did. `late-run` and
+        /// `webhook-late` are not named.
         public let fault: String?
 
         private enum CodingKeys: String, CodingKey {
