@@ -80,16 +80,23 @@ def test_a_router_or_a_gateway_may_say_in_its_own_way_that_it_lacks_one(contract
         "GET /cluster/dump/job-executions-cache": Response(200, b"", {}),
         "POST /accounts": page(503),
         TOKENS: envelope(503, "this build has no tokens"),
+        "GET /ai/models": envelope(400, "no route for GET /api/v1/ai/models"),
+        "PUT /ai/settings": envelope(400, "no route for PUT /api/v1/ai/settings"),
+        "POST /ai/prompt/classify": envelope(500, "404 Not Found"),
+    }
+    routes = responses | {
+        "GET /ai/no-such-route": envelope(400, "no route for GET /api/v1/ai/no-such-route"),
+        "GET /ai/prompt/no-such-route": envelope(500, "404 Not Found"),
     }
 
     def handler(request, _):
-        return next(response for route, response in responses.items() if is_for(route, request))
+        return next(response for route, response in routes.items() if is_for(route, request))
 
     result = contract(
-        without(*responses), "--only", "authentication,scopes", routes=responses, handler=handler, login="plain key")
+        without(*responses), "--only", "authentication,scopes", routes=routes, handler=handler, login="plain key")
     assert result.code == 0 and "a route which the server lacks" in result.text.splitlines()[-1], result.text
     assert result.text.count("an access check did not reach") == len(responses)
-    assert set(outcomes(result).values()) == {"passed", "skipped"}
+    assert set(outcomes(result).values()) == {"passed", "skipped"} and not result.report["findings"]
 
 
 @pytest.mark.parametrize("status, handler", [
@@ -101,6 +108,22 @@ def test_an_operations_own_wrong_response_is_not_taken_for_the_routers(contract,
     result = contract(without(route), "--only", "authentication", routes=[route], handler=handler, login="plain key")
     assert result.code == 1 and outcomes(result)["getAccountTokens needs a credential"] == "failed", result.text
     assert re.search(rf"^1\. BREACH .*{status}", result.text, re.M), result.text
+
+
+def test_an_open_operation_is_found_behind_a_router_that_uses_its_status(contract):
+    def handler(request, url):
+        if request.path.startswith("/cluster/dump/"):
+            return request.send(url) if "X-Account-ID" in request.headers else envelope(400, "no account")
+        if request.path == "/ai/models":
+            return request.send(url) if "X-API-Key" in request.headers else envelope(500, "internal error")
+        return envelope(400, "invalid amount") if request.method == "PUT" else envelope(*unknown[request.path[:3]])
+
+    unknown = {"/ai": (500, "internal error"), "/ac": (400, "unknown route")}
+    omitted = [TOKENS, "GET /ai/models", "GET /cluster/dump/job-queues"]
+    routes = omitted + [f"GET {path}/no-such-route" for path in ("/accounts/{id}/tokens", "/ai", "/cluster/dump")]
+    result = contract(without(*omitted), "--only", "authentication", routes=routes, handler=handler, login="plain key")
+    failed = {name.split()[0] for name, outcome in outcomes(result).items() if outcome == "failed"}
+    assert result.code == 1 and failed == {"addAccountTokens", "listAIModels", "dumpJobQueues"}, result.text
 
 
 def test_one_failure_of_a_gateway_does_not_show_that_an_operation_is_absent(contract):

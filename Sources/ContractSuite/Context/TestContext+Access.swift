@@ -35,8 +35,9 @@ extension TestContext {
         if response.status == status, operation.isOmitted || !operation.documents(status) {
             // The user's document says nothing of this response, so only its status counts.
             recorder.state.withLock { state in state.seen.findings.removeAll { !$0.violations.isEmpty } }
+        } else {
+            try expect(response, status: status, word)
         }
-        try expect(response, status: status, word)
     }
 
     /// Whether a router or a gateway has kept the request from the operation, in whatever words.
@@ -44,18 +45,17 @@ extension TestContext {
         of operation: SuiteOperation, _ response: RawResponse, to caller: RawCaller, expected: Int
     ) async throws -> Bool {
         func isRepeated(forID id: String = String(RowID.unknown), as caller: RawCaller) async throws -> Bool {
-            let body = operation.invalidBody?.serialized() ?? []
-            let request = rawRequest(operation.method, operation.path(id: id), body, caller)
-            let probe = try await RawResponse(recorder.send(request, options.timeout, isRecorded: false).response)
+            let other = try await probe(operation.method, operation.path(id: id), operation.invalidBody, as: caller)
             let message = response.data.text.replacing("/\(RowID.unknown)", with: "/\(id)")
-            return probe.status == response.status && probe.data.text == message
+            return other.status == response.status && other.data.text == message
         }
         let isFromAPI = response.json?["success"] != nil
         switch response.status {
         case 200:
             // For an unknown path, a gateway may return nothing, and a web application its page.
             let fault = response.source.flatMap { GatewayFault($0.exchange) }
-            return response.body.isEmpty || fault == .ownPage(status: 200)
+            if response.body.isEmpty || fault == .ownPage(status: 200) { return true }
+            return try await isResponseToUnknownRoute(response, from: operation)
         case 401, 403:
             guard isFromAPI else { return true }
             guard response.status != expected else { return false }
@@ -66,7 +66,32 @@ extension TestContext {
             return try await isRepeated(forID: "abc", as: .client(client))
         case 502...504: return try await isRepeated(as: caller)
         case 300..<400, 404, 405, 410, 501: return true
-        default: return false
+        default: return try await isResponseToUnknownRoute(response, from: operation)
         }
+    }
+
+    /// Whether a read with a login gets the same response on a neighbouring path, which no server has.
+    private func isResponseToUnknownRoute(_ response: RawResponse, from operation: SuiteOperation) async throws -> Bool
+    {
+        guard let name = operation.literalSegments.last else { return false }
+        func moved(_ text: String) -> String { text.replacing("/\(name)", with: "/no-such-route") }
+        // A router's message may repeat the request's method and path.
+        func message(of response: RawResponse) -> String {
+            moved(response.content.text).replacing(operation.method, with: "GET")
+        }
+        // If the operation is a read and works with a login, it exists.
+        for path in [moved(operation.path())] + (operation.method == "GET" ? [operation.path()] : []) {
+            let other = try await probe("GET", path, nil, as: .client(client))
+            guard other.status == response.status, message(of: other) == message(of: response) else { return false }
+        }
+        return true
+    }
+
+    /// Sends a request that is left out of the report.
+    private func probe(_ method: String, _ path: String, _ body: JSON?, as caller: RawCaller) async throws
+        -> RawResponse
+    {
+        let request = rawRequest(method, path, body?.serialized() ?? [], caller)
+        return try await RawResponse(recorder.send(request, options.timeout, isRecorded: false).response)
     }
 }
