@@ -40,6 +40,19 @@ def change_spec(page):
     page["received"][-1]["body"] = page["received"][-1]["body"].replace("0 0 *", "0 1 *")
 
 
+def change_time(page):
+    page["received"][-1]["at"] = "2026-01-01T01:00:05Z"
+
+
+def shorten(page):
+    del page["received"][0]
+
+
+def lose_a_job(page):
+    page["received"] = [each for each in page["received"] if '"id":40,' not in each["body"]]
+    page["total"] = len(page["received"])
+
+
 def begin_with_an_earlier_copy(page):
     page["received"][0]["body"] = page["received"][0]["body"].replace('"id":29,', '"id":28,')
 
@@ -76,6 +89,21 @@ def test_results_are_excused_only_if_the_order_decided_them(
     output = replay(recording, lambda advance: advance.update(failed=advance["failed"] + 1), step=-2)
     assert "Not compared: the results of runs" in output if has_varied else output == 1
     assert replay(recording, change_spec) == 1
+
+
+@pytest.mark.parametrize("retries", [0, 1])
+def test_only_retries_let_the_results_change_a_webhooks_time(scheduler0_mock, replay, retries):
+    world = scheduler0_mock
+    create_jobs(world, 40, retryMax=retries)
+    world.sink("quickstart").answer(*[200, 500] * 40)
+    world.fault("webhook-twice", every=3)
+    world.advance(hours=1)
+    world.call("GET", "sinks/quickstart")
+    recording = world.call("GET", "recording") | {"revision": 12}
+    for change in (change_time, lose_a_job):
+        output = replay(recording, change)
+        assert "Not compared: the results of runs" in output if retries else output == 1
+    assert replay(recording, shorten) == 1
 
 
 @pytest.mark.parametrize("revision, count, has_raced", [(12, 40, True), (12, 32, False), (13, 40, False)])

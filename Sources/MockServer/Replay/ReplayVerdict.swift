@@ -98,8 +98,8 @@ package struct ReplayVerdict: Sendable {
             guard isOlder, let reason = reason(for: difference, index) else {
                 if action.listsSink {
                     let sink = SinkComparison(recorded: recorded, replayed: replayed, in: world)
-                    if let sink, excuseByOrder(sink, index) { return nil }
-                } else if variedOrder().affectsResults, action.canShowOtherResults(differences) {
+                    if let sink, excuseByOrder(sink, index, isClockFrozen: world.isClockFrozen) { return nil }
+                } else if variedOrder().affectsResults, action.canShowOtherResults(differences, variedOrder()) {
                     stepsWithOtherResults.append(index + 1)
                     return nil
                 }
@@ -117,15 +117,22 @@ package struct ReplayVerdict: Sendable {
         return difference
     }
 
-    private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int) -> Bool {
+    private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int, isClockFrozen: Bool) -> Bool {
         let order = variedOrder()
         if sink.differsOnly(in: order) || sink.wasReadEarly(in: order) {
             reorderedSteps.append(index + 1)
             return true
         }
-        guard order.affectsResults, sink.differsOnlyInResults else { return false }
+        let isSettled = isClockFrozen && !overlapsAnotherStep(index)
+        guard order.affectsResults, sink.differsOnlyInResults(of: order, isSettled: isSettled) else { return false }
         stepsWithOtherResults.append(index + 1)
         return true
+    }
+
+    /// Whether another step, such as an advance, was under way when this one got its response.
+    private func overlapsAnotherStep(_ index: Int) -> Bool {
+        guard let end = steps[index].response?.order else { return true }
+        return steps.contains { $0.order < end && $0.response?.order ?? 0 > end }
     }
 
     /// Records the difference that ends the replay at step `index`, after `begun` steps have begun. It is a failure
@@ -187,8 +194,10 @@ extension Recording.Action {
         "healthcheck", "jobs", "schedule", "snapshots",
     ]
 
-    fileprivate func canShowOtherResults(_ differences: [BodyDifference]) -> Bool {
-        guard case .request(_, let call) = self else { return differences.allSatisfy(\.dependsOnResults) }
+    fileprivate func canShowOtherResults(_ differences: [BodyDifference], _ order: VariedOrder) -> Bool {
+        guard case .request(_, let call) = self else {
+            return differences.allSatisfy { $0.dependsOnResults(in: order) }
+        }
         let resource = call.path.trimmingPrefix("/api/v1").split(separator: "/").first
         return resource.map(Self.resourcesWithResults.contains) == true
     }

@@ -24,14 +24,13 @@ struct SinkComparison {
             old.map({ $0.plainText("at") }) == new.map({ $0.plainText("at") })
         else { return false }
         func hasVaried(_ row: JSON) -> Bool { order.instants.contains(row.plainText("at")) }
-        func key(_ row: JSON) -> String { row.plainText("at") + Self.job(of: row) }
-        var unmatched = Dictionary(grouping: wholeSink.filter(hasVaried) + new.filter { !hasVaried($0) }, by: key)
+        var unmatched = Dictionary(grouping: wholeSink.filter(hasVaried) + new.filter { !hasVaried($0) }, by: Self.run)
         return zip(old, new).allSatisfy { row, counterpart in
             guard hasVaried(row) || order.includesAllCopies else {
                 return BodyComparison.differences(row, counterpart).isEmpty
             }
-            let match = unmatched[key(row)]?.firstIndex { Self.differences(row, $0).isEmpty }
-            if let match { unmatched[key(row)]?.removeFirst(match + 1) }
+            let match = unmatched[Self.run(of: row)]?.firstIndex { Self.differences(row, $0).isEmpty }
+            if let match { unmatched[Self.run(of: row)]?.removeFirst(match + 1) }
             return match != nil
         }
     }
@@ -42,7 +41,20 @@ struct SinkComparison {
     }
 
     /// Whether the sink has got each recorded webhook, apart from what the results of earlier attempts decide.
-    var differsOnlyInResults: Bool { hasRecordedWebhooks(apartFrom: \.dependsOnResults) }
+    ///
+    /// - Parameter isSettled: Whether no webhook can have been under way when the page was read.
+    func differsOnlyInResults(of order: VariedOrder, isSettled: Bool) -> Bool {
+        let (old, new) = (Self.rows(of: recorded), Self.rows(of: replayed))
+        let total = Int(recorded["total"]?.intValue ?? 0)
+        // Both pages have the same limit.
+        guard old.count >= min(total, new.count),
+            hasRecordedWebhooks(apartFrom: { $0.dependsOnResults(in: order) })
+        else { return false }
+        let isWholeSink = old.count == total && new.count == wholeSink.count && recorded["evicted"] == nil
+        guard isWholeSink, isSettled, !order.allowsRetries else { return true }
+        // The results can change how many copies a run's webhook has, but not whether it is sent.
+        return Set(old.map(Self.run)).isSuperset(of: new.map(Self.run))
+    }
 
     private func hasRecordedWebhooks(apartFrom isExcused: (BodyDifference) -> Bool) -> Bool {
         let byJob = Dictionary(grouping: wholeSink, by: Self.job)
@@ -56,6 +68,8 @@ struct SinkComparison {
     /// The beginning of the body, which has the job's ID.
     private static func job(of row: JSON) -> String { String(row.plainText("body").prefix { $0 != "," }) }
 
+    private static func run(of row: JSON) -> String { row.plainText("at") + job(of: row) }
+
     private static func differences(_ recorded: JSON, _ replayed: JSON) -> [BodyDifference] {
         BodyComparison.differences(recorded, replayed).filter { $0.path != ["id"] }
     }
@@ -63,10 +77,11 @@ struct SinkComparison {
 
 extension BodyDifference {
     /// Whether this part of a webhook changes if an earlier attempt or copy gets another response.
-    var dependsOnResults: Bool {
+    func dependsOnResults(in order: VariedOrder) -> Bool {
         guard let field = path.last, !path.contains("data") else { return false }
+        // If a sink refuses a wrong secret, it also gets a copy without one.
+        if field.hasPrefix("lastExecution") || field == "x-webhook-secret" { return true }
         // The number of earlier attempts decides which ones a fault gives copies.
-        let ofCopies = ["x-mock-urgent", "x-webhook-secret"]
-        return field.hasPrefix("lastExecution") || (["at", "x-mock-now"] + ofCopies).contains(field)
+        return order.allowsRetries && ["at", "x-mock-now", "x-mock-urgent"].contains(field)
     }
 }

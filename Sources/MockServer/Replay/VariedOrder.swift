@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import WireJSON
 
 /// Finds where the release that made a recording sent webhooks to a sink in an order that varied from run to run.
 ///
@@ -21,6 +22,8 @@ struct VariedOrder: Sendable {
     private(set) var affectsResults = false
     /// Whether a sink has got a retry since then. The number of retries decides the IDs of all later webhooks.
     private(set) var affectsRetries = false
+    /// Whether a webhook was for a job that is retried if it fails. Otherwise results decide no webhook's time.
+    private(set) var allowsRetries = false
 
     private let revision: Int
     private var sinks: [Substring: Sink] = [:]
@@ -51,6 +54,7 @@ struct VariedOrder: Sendable {
     mutating func note(_ completed: CompletedDelivery, isLast: Bool) {
         guard canVary else { return }
         let delivery = completed.delivery
+        allowsRetries = allowsRetries || (try? JSON.parse(delivery.body))?.hasJobWithRetries == true
         if !delivery.isCopy { countsByURL[delivery.url, default: 0] += 1 }
         if let name = delivery.sinkName, delivery.fault == nil, !delivery.isForwarded { add(completed, toSink: name) }
         guard isLast else { return }
@@ -89,5 +93,12 @@ struct VariedOrder: Sendable {
         // A repeat uses up a scripted answer, which matters only to the webhooks that are queued after it.
         let sharesScript = sink.urls.count > 1 || sink.copies.contains { wasQueued || $0 != .repeated }
         if sharesScript, sink.hasSuccess, sink.hasFailure { affectsResults = true }
+    }
+}
+
+extension JSON {
+    /// Whether this body of a webhook, which may be an aggregated one, has a job with a `retryMax`.
+    fileprivate var hasJobWithRetries: Bool {
+        (self["jobs"]?.arrayValue ?? [self]).contains { $0["job"]?["retryMax"]?.intValue ?? 0 > 0 }
     }
 }
