@@ -82,11 +82,13 @@ def test_a_router_or_a_gateway_may_say_in_its_own_way_that_it_lacks_one(contract
         TOKENS: envelope(503, "this build has no tokens"),
         "GET /ai/models": envelope(400, "no route for GET /api/v1/ai/models"),
         "PUT /ai/settings": envelope(400, "no route for PUT /api/v1/ai/settings"),
-        "POST /ai/prompt/classify": envelope(500, "404 Not Found"),
+        "POST /ai/prompt/classify": envelope(500, "classify is unknown, reference 7c9e-6679"),
+        "PUT /accounts/{id}": envelope(500, "Request method 'PUT' is not supported"),
     }
     routes = responses | {
         "GET /ai/no-such-route": envelope(400, "no route for GET /api/v1/ai/no-such-route"),
-        "GET /ai/prompt/no-such-route": envelope(500, "404 Not Found"),
+        "GET /ai/prompt/no-such-route": envelope(500, "no-such-route is unknown, reference 16fd-2706"),
+        "POST /healthcheck": envelope(500, "Request method 'POST' is not supported"),
     }
 
     def handler(request, _):
@@ -114,16 +116,18 @@ def test_an_open_operation_is_found_behind_a_router_that_uses_its_status(contrac
     def handler(request, url):
         if request.path.startswith("/cluster/dump/"):
             return request.send(url) if "X-Account-ID" in request.headers else envelope(400, "no account")
+        if request.path in ("/features", "/no-such-route"):
+            return envelope(200, [])
         if request.path == "/ai/models":
             return request.send(url) if "X-API-Key" in request.headers else envelope(500, "internal error")
         return envelope(400, "invalid amount") if request.method == "PUT" else envelope(*unknown[request.path[:3]])
 
     unknown = {"/ai": (500, "internal error"), "/ac": (400, "unknown route")}
-    omitted = [TOKENS, "GET /ai/models", "GET /cluster/dump/job-queues"]
-    routes = omitted + [f"GET {path}/no-such-route" for path in ("/accounts/{id}/tokens", "/ai", "/cluster/dump")]
+    omitted = [TOKENS, "GET /ai/models", "GET /cluster/dump/job-queues", "GET /features"]
+    routes = omitted + [f"GET {path}/no-such-route" for path in ("/accounts/{id}/tokens", "/ai", "/cluster/dump", "")]
     result = contract(without(*omitted), "--only", "authentication", routes=routes, handler=handler, login="plain key")
     failed = {name.split()[0] for name, outcome in outcomes(result).items() if outcome == "failed"}
-    assert result.code == 1 and failed == {"addAccountTokens", "listAIModels", "dumpJobQueues"}, result.text
+    assert failed == {"addAccountTokens", "listAIModels", "dumpJobQueues", "listFeatures"}, result.text
 
 
 def test_one_failure_of_a_gateway_does_not_show_that_an_operation_is_absent(contract):

@@ -55,7 +55,7 @@ extension TestContext {
             // For an unknown path, a gateway may return nothing, and a web application its page.
             let fault = response.source.flatMap { GatewayFault($0.exchange) }
             if response.body.isEmpty || fault == .ownPage(status: 200) { return true }
-            return try await isResponseToUnknownRoute(response, from: operation)
+            return try await isRoutersResponse(response, to: operation)
         case 401, 403:
             guard isFromAPI else { return true }
             guard response.status != expected else { return false }
@@ -66,25 +66,32 @@ extension TestContext {
             return try await isRepeated(forID: "abc", as: .client(client))
         case 502...504: return try await isRepeated(as: caller)
         case 300..<400, 404, 405, 410, 501: return true
-        default: return try await isResponseToUnknownRoute(response, from: operation)
+        default: return try await isRoutersResponse(response, to: operation)
         }
     }
 
-    /// Whether a read with a login gets the same response on a neighbouring path, which no server has.
-    private func isResponseToUnknownRoute(_ response: RawResponse, from operation: SuiteOperation) async throws -> Bool
-    {
-        guard let name = operation.literalSegments.last else { return false }
-        func moved(_ text: String) -> String { text.replacing("/\(name)", with: "/no-such-route") }
-        // A router's message may repeat the request's method and path.
-        func message(of response: RawResponse) -> String {
-            moved(response.content.text).replacing(operation.method, with: "GET")
+    /// Whether the server gives the same error response to a path or a method that it cannot have.
+    private func isRoutersResponse(_ response: RawResponse, to operation: SuiteOperation) async throws -> Bool {
+        guard response.status >= 400 || response.json?["success"] == false else { return false }
+        let unknown = "no-such-route"
+        // A router's message may repeat the request's method and path, and may have an ID or a time.
+        let echoes = Set(operation.literalSegments + [unknown, operation.method, "GET", "POST"])
+        func words(of response: RawResponse) -> [Substring] {
+            response.content.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" }
+                .filter { !echoes.contains(String($0)) && !$0.contains(where: \.isNumber) }
         }
-        // If the operation is a read and works with a login, it exists.
-        for path in [moved(operation.path())] + (operation.method == "GET" ? [operation.path()] : []) {
-            let other = try await probe("GET", path, nil, as: .client(client))
-            guard other.status == response.status, message(of: other) == message(of: response) else { return false }
+        func isRepeated(by method: String, _ path: String, as caller: RawCaller) async throws -> Bool {
+            let other = try await probe(method, path, nil, as: caller)
+            return other.status == response.status && words(of: other) == words(of: response)
         }
-        return true
+        // A read exists if a login changes its response.
+        let path = operation.path()
+        if operation.method == "GET", try await !isRepeated(by: "GET", path, as: .client(client)) { return false }
+        let neighbour = path.replacing("/\(operation.literalSegments.last ?? unknown)", with: "/\(unknown)")
+        if try await isRepeated(by: "GET", neighbour, as: .client(client)) { return true }
+        // The routing scenario sends this wrong method too.
+        guard !operations.mentions("POST", "/healthcheck") else { return false }
+        return try await isRepeated(by: "POST", "/healthcheck", as: .nobody)
     }
 
     /// Sends a request that is left out of the report.
