@@ -44,13 +44,23 @@ def change_time(page):
     page["received"][-1]["at"] = "2026-01-01T01:00:05Z"
 
 
-def shorten(page):
-    del page["received"][0]
+def change_last_run(page):
+    page["received"][-1]["body"] = page["received"][-1]["body"].replace('DateTime":"2026', 'DateTime":"2025')
+
+
+def raise_total(page):
+    page["total"] += 1
 
 
 def lose_a_job(page):
     page["received"] = [each for each in page["received"] if '"id":40,' not in each["body"]]
     page["total"] = len(page["received"])
+
+
+def lose_a_copy(page):
+    bodies = [each["body"] for each in page["received"]]
+    del page["received"][next(index for index, body in enumerate(bodies) if body in bodies[:index])]
+    page["total"] -= 1
 
 
 def begin_with_an_earlier_copy(page):
@@ -97,13 +107,16 @@ def test_only_retries_let_the_results_change_a_webhooks_time(scheduler0_mock, re
     create_jobs(world, 40, retryMax=retries)
     world.sink("quickstart").answer(*[200, 500] * 40)
     world.fault("webhook-twice", every=3)
-    world.advance(hours=1)
-    world.call("GET", "sinks/quickstart")
+    world.advance(hours=2)
+    world.call("GET", "sinks/quickstart?limit=1000")
     recording = world.call("GET", "recording") | {"revision": 12}
-    for change in (change_time, lose_a_job):
+    for change in (change_time, change_last_run, lose_a_job):
         output = replay(recording, change)
         assert "Not compared: the results of runs" in output if retries else output == 1
-    assert replay(recording, shorten) == 1
+    assert replay(recording, raise_total) == 1
+    # With one copy fewer, a request that waited for them all would have timed out.
+    recording["steps"][-1]["response"]["status"] = 408
+    assert "Not compared: the results of runs" in replay(recording, lose_a_copy)
 
 
 @pytest.mark.parametrize("revision, count, has_raced", [(12, 40, True), (12, 32, False), (13, 40, False)])

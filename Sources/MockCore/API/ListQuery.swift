@@ -10,9 +10,11 @@ package struct ListQuery: Sendable {
     package let atLeast: Int
     private let within: Span
 
+    package static let defaultLimit = 100
+
     package init(_ parameters: ControlValues) {
         since = parameters.number("since")
-        limit = Int(parameters.number("limit") ?? 100)
+        limit = parameters.number("limit").map { Int($0) } ?? Self.defaultLimit
         atLeast = Int(parameters.number("atLeast") ?? 0)
         within = parameters.span("within") ?? .zero
     }

@@ -71,6 +71,13 @@ package struct ReplayVerdict: Sendable {
             stepsWithOtherResults.append(index + 1)
             return nil
         }
+        // With another number of copies, a request that waits for some of them may end otherwise.
+        if steps[index].action.requestForSinksPage != nil, Set([old, status]) == [200, 408],
+            compare(index, recorded: recorded.body, replayed: replayed.recordedBody, in: world) == nil,
+            stepsWithOtherResults.last == index + 1
+        {
+            return nil
+        }
         let difference = "the status is \(status), but \(old) was recorded"
         if let reason = reason(index, where: { $0.place == .response }) {
             note(index, difference, reason)
@@ -96,9 +103,9 @@ package struct ReplayVerdict: Sendable {
             // A recording has a webhook's final response, but not the redirects that led to it.
             if action.resendsWebhook, difference.path == ["redirect"] { continue }
             guard isOlder, let reason = reason(for: difference, index) else {
-                if action.listsSink {
-                    let sink = SinkComparison(recorded: recorded, replayed: replayed, in: world)
-                    if let sink, excuseByOrder(sink, index, isClockFrozen: world.isClockFrozen) { return nil }
+                if let request = action.requestForSinksPage {
+                    let sink = SinkComparison(of: request, recorded: recorded, replayed: replayed, in: world)
+                    if let sink, excuseByOrder(sink, index) { return nil }
                 } else if variedOrder().affectsResults, action.canShowOtherResults(differences, variedOrder()) {
                     stepsWithOtherResults.append(index + 1)
                     return nil
@@ -117,14 +124,14 @@ package struct ReplayVerdict: Sendable {
         return difference
     }
 
-    private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int, isClockFrozen: Bool) -> Bool {
+    private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int) -> Bool {
         let order = variedOrder()
         if sink.differsOnly(in: order) || sink.wasReadEarly(in: order) {
             reorderedSteps.append(index + 1)
             return true
         }
-        let isSettled = isClockFrozen && !overlapsAnotherStep(index)
-        guard order.affectsResults, sink.differsOnlyInResults(of: order, isSettled: isSettled) else { return false }
+        guard order.affectsResults, sink.differsOnlyInResults(of: order, duringOtherStep: overlapsAnotherStep(index))
+        else { return false }
         stepsWithOtherResults.append(index + 1)
         return true
     }
@@ -202,8 +209,8 @@ extension Recording.Action {
         return resource.map(Self.resourcesWithResults.contains) == true
     }
 
-    fileprivate var listsSink: Bool {
-        if case .request(.control, let call) = self { call.path.hasPrefix("/sinks/") } else { false }
+    fileprivate var requestForSinksPage: HTTPRequest? {
+        if case .request(.control, let call) = self, call.path.hasPrefix("/sinks/") { call } else { nil }
     }
 
     fileprivate var resendsWebhook: Bool {

@@ -7,14 +7,18 @@ struct SinkComparison {
     private let replayed: JSON
     /// All that the replayed sink holds. In another order, other requests are on the page.
     private let wholeSink: [JSON]
+    private let limit: Int
+    private let isClockFrozen: Bool
 
     /// Returns nil unless both bodies are pages of one sink.
-    init?(recorded: [UInt8], replayed: [UInt8], in world: World) {
+    init?(of request: HTTPRequest, recorded: [UInt8], replayed: [UInt8], in world: World) {
         guard let old = try? JSON.parse(recorded), let new = try? JSON.parse(replayed),
             old["received"]?.arrayValue != nil, old["name"] == new["name"],
             let all = try? world.requests(atSink: new.plainText("name"))
         else { return nil }
         (self.recorded, self.replayed, wholeSink) = (old, new, all)
+        limit = request.query.first { $0.name == "limit" }.flatMap { Int($0.value) } ?? ListQuery.defaultLimit
+        isClockFrozen = world.isClockFrozen
     }
 
     /// Whether the pages differ only in the order of the jobs at those instants. Each job's requests keep their order.
@@ -42,16 +46,14 @@ struct SinkComparison {
 
     /// Whether the sink has got each recorded webhook, apart from what the results of earlier attempts decide.
     ///
-    /// - Parameter isSettled: Whether no webhook can have been under way when the page was read.
-    func differsOnlyInResults(of order: VariedOrder, isSettled: Bool) -> Bool {
+    /// - Parameter duringOtherStep: Whether another step may still have been sending webhooks when the page was read.
+    func differsOnlyInResults(of order: VariedOrder, duringOtherStep: Bool) -> Bool {
         let (old, new) = (Self.rows(of: recorded), Self.rows(of: replayed))
         let total = Int(recorded["total"]?.intValue ?? 0)
-        // Both pages have the same limit.
-        guard old.count >= min(total, new.count),
-            hasRecordedWebhooks(apartFrom: { $0.dependsOnResults(in: order) })
+        guard old.count == min(total, limit), hasRecordedWebhooks(apartFrom: { $0.dependsOnResults(in: order) })
         else { return false }
         let isWholeSink = old.count == total && new.count == wholeSink.count && recorded["evicted"] == nil
-        guard isWholeSink, isSettled, !order.allowsRetries else { return true }
+        guard isWholeSink, isClockFrozen, !duringOtherStep, !order.allowsRetries else { return true }
         // The results can change how many copies a run's webhook has, but not whether it is sent.
         return Set(old.map(Self.run)).isSuperset(of: new.map(Self.run))
     }
@@ -80,8 +82,9 @@ extension BodyDifference {
     func dependsOnResults(in order: VariedOrder) -> Bool {
         guard let field = path.last, !path.contains("data") else { return false }
         // If a sink refuses a wrong secret, it also gets a copy without one.
-        if field.hasPrefix("lastExecution") || field == "x-webhook-secret" { return true }
+        if field == "lastExecutionStatus" || field == "x-webhook-secret" { return true }
+        guard order.allowsRetries else { return false }
         // The number of earlier attempts decides which ones a fault gives copies.
-        return order.allowsRetries && ["at", "x-mock-now", "x-mock-urgent"].contains(field)
+        return field.hasPrefix("lastExecution") || ["at", "x-mock-now", "x-mock-urgent"].contains(field)
     }
 }
