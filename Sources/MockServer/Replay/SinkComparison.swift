@@ -17,7 +17,7 @@ struct SinkComparison {
             let all = try? world.requests(atSink: new.plainText("name"))
         else { return nil }
         (self.recorded, self.replayed, wholeSink) = (old, new, all)
-        limit = request.query.first { $0.name == "limit" }.flatMap { Int($0.value) } ?? ListQuery.defaultLimit
+        limit = request.query("limit").flatMap { Int($0) } ?? ListQuery.defaultLimit
         isClockFrozen = world.isClockFrozen
     }
 
