@@ -80,6 +80,8 @@ def test_a_router_or_a_gateway_may_say_in_its_own_way_that_it_lacks_one(contract
         "GET /cluster/dump/job-executions-cache": Response(200, b"", {}),
         "POST /accounts": page(503),
         TOKENS: envelope(503, "this build has no tokens"),
+        "GET /ai/settings": page(429),
+        "GET /features": envelope(429, "too many requests"),
         "GET /ai/models": envelope(400, "no route for GET /api/v1/ai/models"),
         "PUT /ai/settings": envelope(400, "no route for PUT /api/v1/ai/settings"),
         "POST /ai/prompt/classify": envelope(500, "classify is unknown, reference 7c9e-6679"),
@@ -102,7 +104,7 @@ def test_a_router_or_a_gateway_may_say_in_its_own_way_that_it_lacks_one(contract
 
 
 @pytest.mark.parametrize("status, handler", [
-    (404, as_operator), (500, lambda *_: page(500)),
+    (404, as_operator), (500, lambda *_: page(500)), (429, lambda *_: envelope(429, "monthly AI quota is used up")),
     (403, lambda request, url: request.send(url) if "X-API-Key" in request.headers else envelope(403, "log in")),
 ])
 def test_an_operations_own_wrong_response_is_not_taken_for_the_routers(contract, status, handler):

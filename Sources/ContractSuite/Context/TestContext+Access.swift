@@ -64,7 +64,9 @@ extension TestContext {
         case 404 where isFromAPI && operation.hasPathParameter:
             // The operation itself returns 404 for the unknown ID, but would not say the same of a malformed one.
             return try await isRepeated(forID: "abc", as: .client(client))
-        case 502...504: return try await isRepeated(as: caller)
+        // The API's own 429, such as that for a used-up AI quota, comes from the operation.
+        case 429 where response.source.flatMap({ RateLimit.fault(of: $0.exchange) }) != nil, 502...504:
+            return try await isRepeated(as: caller)
         case 300..<400, 404, 405, 410, 501: return true
         default: return try await isRoutersResponse(response, to: operation)
         }

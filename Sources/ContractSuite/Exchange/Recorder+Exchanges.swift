@@ -171,7 +171,7 @@ extension Recorder {
         return state.withLock { state in
             // After giving up, the clean-up tries each request once.
             guard state.end == nil else { return .take }
-            if state.seen.routeMayBeAbsent, retryAfter == nil, (502...504).contains(exchange.status ?? 0) {
+            if state.seen.routeMayBeAbsent, retryAfter == nil, [429, 502, 503, 504].contains(exchange.status) {
                 return .take
             }
             state.counterWrites.note(exchange)

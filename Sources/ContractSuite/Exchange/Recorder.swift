@@ -33,7 +33,7 @@ final class Recorder: Transport {
         var exhaustion: String?
         /// Whether a list request had to be repeated with `limit` and `offset`.
         var addedPaging = false
-        /// Whether the check is of a route that a gateway may have no server for. That is then no outage.
+        /// Whether the check is of a route that a gateway may block or have no server for. That is then no outage.
         var routeMayBeAbsent = false
     }
 
