@@ -110,10 +110,10 @@ def test_only_retries_let_the_results_change_a_webhooks_time(scheduler0_mock, re
     world.advance(hours=2)
     world.call("GET", "sinks/quickstart?limit=1000")
     recording = world.call("GET", "recording") | {"revision": 12}
-    for change in (change_time, change_last_run, lose_a_job):
+    for change in (change_time, change_last_run):
         output = replay(recording, change)
         assert "Not compared: the results of runs" in output if retries else output == 1
-    assert replay(recording, raise_total) == 1
+    assert replay(recording, raise_total) == replay(recording, lose_a_job) == 1
     # With one copy fewer, a request that waited for them all would have timed out.
     recording["steps"][-1]["response"]["status"] = 408
     assert "Not compared: the results of runs" in replay(recording, lose_a_copy)

@@ -53,9 +53,10 @@ struct SinkComparison {
         guard old.count == min(total, limit), hasRecordedWebhooks(apartFrom: { $0.dependsOnResults(in: order) })
         else { return false }
         let isWholeSink = old.count == total && new.count == wholeSink.count && recorded["evicted"] == nil
-        guard isWholeSink, isClockFrozen, !duringOtherStep, !order.allowsRetries else { return true }
-        // The results can change how many copies a run's webhook has, but not whether it is sent.
-        return Set(old.map(Self.run)).isSuperset(of: new.map(Self.run))
+        guard isWholeSink, isClockFrozen, !duringOtherStep else { return true }
+        // The results can change the number of copies and the times of retries, but not whether a job is called.
+        let key = order.allowsRetries ? Self.job : Self.run
+        return Set(old.map(key)).isSuperset(of: new.map(key))
     }
 
     private func hasRecordedWebhooks(apartFrom isExcused: (BodyDifference) -> Bool) -> Bool {
