@@ -25,8 +25,13 @@ type verdict struct {
 	Failure, Report, SaveTo string
 	MissingPath             string
 	Warnings                []string
-	Notices                 []struct{ Text string }
+	Notices                 []notice
 	Now                     time.Time
+}
+
+type notice struct {
+	Text      string
+	Important bool
 }
 
 func outcomeOf(t testing.TB) outcome {
@@ -74,7 +79,11 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 		warnIn(t, filepath.Base(w.URL)+": "+warning)
 	}
 	for _, notice := range verdict.Notices {
-		t.Logf("scheduler0-mock: warning: %s", notice.Text)
+		if !notice.Important {
+			t.Logf("scheduler0-mock: warning: %s", notice.Text)
+		} else if _, isKnown := warned.LoadOrStore(notice.Text, true); !isKnown {
+			warnIn(t, filepath.Base(w.URL)+": "+notice.Text)
+		}
 	}
 	if verdict.Failure != "" {
 		t.Errorf("scheduler0mock: %s", verdict.Failure)

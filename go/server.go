@@ -16,9 +16,13 @@ import (
 
 const (
 	startLimit = 15 * time.Second
-	// The oldest version of the program that has every route that this package calls.
-	neededMajor, neededMinor = 0, 3
+	// The oldest minor version of the program that has every route that this package calls.
+	neededMinor   = 3
+	hostsVariable = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 )
+
+// A server before 0.11.0 would only warn of these.
+var newerVariables = []string{hostsVariable}
 
 type server struct {
 	URL    string
@@ -34,7 +38,8 @@ var (
 		// The garbage collector would close the server's output otherwise.
 		output io.Reader
 	}
-	checkedServers sync.Map
+	// versions has the version of each server, by its URL.
+	versions sync.Map
 )
 
 // findServer returns the server of `exec` or `sweep`, or that of SCHEDULER0_MOCK_URL, or else one for this process.
@@ -67,25 +72,30 @@ func (s server) headers() map[string]string {
 }
 
 func (s server) checkVersion() error {
-	if _, isChecked := checkedServers.Load(s.URL); isChecked {
-		return nil
+	version, isKnown := versions.Load(s.URL)
+	if !isKnown {
+		var health struct{ Version string }
+		if err := send("GET", s.URL+"/__admin/", "health", s.headers(), nil, &health); err != nil {
+			return fmt.Errorf("cannot use the server at %s: %w", s.URL, err)
+		}
+		version, _ = versions.LoadOrStore(s.URL, health.Version)
 	}
-	var health struct{ Version string }
-	if err := send("GET", s.URL+"/__admin/", "health", s.headers(), nil, &health); err != nil {
-		return fmt.Errorf("cannot use the server at %s: %w", s.URL, err)
+	subject, needed := "this package", neededMinor
+	for _, name := range newerVariables {
+		if os.Getenv(name) != "" {
+			subject, needed = name, 11
+		}
 	}
 	var major, minor int
-	_, _ = fmt.Sscanf(health.Version, "%d.%d", &major, &minor) // An unreadable version counts as 0.0.
-	if major < neededMajor || major == neededMajor && minor < neededMinor {
-		source := s.URL
-		if s.isOurs {
-			source = program()
-		}
-		return fmt.Errorf("this package needs scheduler0-mock %d.%d.0 or later, but %s has version %s",
-			neededMajor, neededMinor, source, health.Version)
+	_, _ = fmt.Sscanf(version.(string), "%d.%d", &major, &minor) // An unreadable version counts as 0.0.
+	if major > 0 || minor >= needed {
+		return nil
 	}
-	checkedServers.Store(s.URL, true)
-	return nil
+	source := s.URL
+	if s.isOurs {
+		source = program()
+	}
+	return fmt.Errorf("%s needs scheduler0-mock 0.%d.0 or later, but %s has version %s", subject, needed, source, version)
 }
 
 func program() string {
@@ -98,10 +108,10 @@ func program() string {
 // startServer returns the URL of a new server, which ends when this process does.
 func startServer() (string, error) {
 	command := exec.Command(program(), "serve", "--port", "0", "--parent", strconv.Itoa(os.Getpid()))
-	// These variables set the options of servers that people start. A test's server is the same everywhere.
+	// The other variables set the options of servers that people start. A test's server is the same everywhere.
 	command.Env = []string{}
 	for _, variable := range os.Environ() {
-		if !strings.HasPrefix(variable, "SCHEDULER0_MOCK_") {
+		if !strings.HasPrefix(variable, "SCHEDULER0_MOCK_") || strings.HasPrefix(variable, hostsVariable+"=") {
 			command.Env = append(command.Env, variable)
 		}
 	}

@@ -10,8 +10,11 @@ const { send } = require("./transport.js");
 const { spawn } = childProcess;
 
 const START_LIMIT_MS = 15_000;
-// The oldest version of the program that has every route that this package calls.
-const NEEDED = { major: 0, minor: 3 };
+// The oldest minor version of the program that has every route that this package calls.
+const NEEDED_MINOR = 3;
+const HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS";
+// A server before 0.11.0 would only warn of these.
+const NEWER_VARIABLES = [HOSTS_VARIABLE];
 
 /** @typedef {{ url: string, headers: Record<string, string>, isOurs: boolean }} Server */
 
@@ -32,8 +35,9 @@ async function findServer() {
   const given = givenURL();
   const url = given ?? await (ofProcess.ownServer ??= startServer(program));
   const server = { url, headers: token ? { Authorization: `Bearer ${token}` } : {}, isOurs: !given };
-  if (!ofProcess.checkedServers.has(url)) await checkVersion(server, given ?? program);
-  ofProcess.checkedServers.add(url);
+  const variable = NEWER_VARIABLES.find((name) => process.env[name]), key = `${url} ${variable}`;
+  if (!ofProcess.checkedServers.has(key)) await checkVersion(server, given ?? program, variable);
+  ofProcess.checkedServers.add(key);
   return server;
 }
 
@@ -45,21 +49,26 @@ function givenURL() {
   return (url.includes("://") ? url : `http://${url}`).replace(/(\/api\/v1)?\/*$/, "");
 }
 
-/** @param {Server} server @param {string} source The server's URL or its program. */
-async function checkVersion({ url, headers }, source) {
+/**
+ * @param {Server} server @param {string} source The server's URL or its program.
+ * @param {string} [variable] One of `NEWER_VARIABLES` that is set.
+ */
+async function checkVersion({ url, headers }, source, variable) {
   const { version } = await send("GET", `${url}/__admin/`, "health", headers).then(JSON.parse).catch((error) => {
     throw new Error(`cannot use the server at ${url}: ${error.message}`, { cause: error });
   });
   const [major, minor] = `${version}`.split(".").map(Number);
-  if (major > NEEDED.major || (major === NEEDED.major && minor >= NEEDED.minor)) return;
-  const needed = `${NEEDED.major}.${NEEDED.minor}.0`;
-  throw new Error(`this package needs scheduler0-mock ${needed} or later, but ${source} has version ${version}`);
+  const needed = variable ? 11 : NEEDED_MINOR;
+  if (major > 0 || minor >= needed) return;
+  const subject = variable ?? "this package";
+  throw new Error(`${subject} needs scheduler0-mock 0.${needed}.0 or later, but ${source} has version ${version}`);
 }
 
 /** @param {string} program @returns {Promise<string>} The URL of a server that ends when this process does. */
 function startServer(program) {
-  // These variables set the options of servers that people start. A test's server is the same everywhere.
-  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("SCHEDULER0_MOCK_")));
+  // The other variables set the options of servers that people start. A test's server is the same everywhere.
+  const isKept = ([name]) => !name.startsWith("SCHEDULER0_MOCK_") || name === HOSTS_VARIABLE;
+  const env = Object.fromEntries(Object.entries(process.env).filter(isKept));
   const child = spawn?.(program, ["serve", "--port", "0", "--parent", `${process.pid}`], {
     env,
     stdio: ["ignore", "pipe", "pipe"],

@@ -1,3 +1,4 @@
+import ContractReport
 public import MockCore
 import Synchronization
 
@@ -10,6 +11,7 @@ public final class Statistics: Sendable {
     let unclaimed = UnclaimedReports()
     let redirectedWrites = RedirectedWrites()
     private let reported = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
+    private let hosts = Mutex<Set<UnlistedHost>>([])
     /// The worlds that ended with jobs stopped by the execution quota.
     let quotaStops = Atomic<Int>(0)
 
@@ -45,6 +47,11 @@ public final class Statistics: Sendable {
             return new
         }
     }
+
+    var unlistedHosts: Set<UnlistedHost> { hosts.withLock(\.self) }
+
+    /// Whether a webhook is addressed to the host for the first time.
+    func isNew(_ host: UnlistedHost) -> Bool { hosts.withLock { $0.insert(host).inserted } }
 
     /// Whether the hint is given for the first time.
     func isNew(_ hint: String) -> Bool { reported.withLock { $0.hints.insert(hint).inserted } }

@@ -26,6 +26,7 @@ START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
 #: The oldest version of the program that has every route that this package calls.
 NEEDED_VERSION = (0, 3)
+_HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 
 
 class _Observer(Protocol):
@@ -40,10 +41,12 @@ class Server:
     """`scheduler0-mock serve` on a free port, or a server that runs already.
 
     Options are those of `serve`: `Server(seed_file="seed.json", strict_contract=True)`. The API level is that of the
-    installed SDK by default.
+    installed SDK by default, and `webhook_hosts` is that of pytest's option or of SCHEDULER0_MOCK_WEBHOOK_HOSTS.
     """
 
     _observer: Optional[_Observer] = None
+    #: The list of the pytest run.
+    _webhook_hosts: Optional[str] = None
 
     def __init__(
         self, *, url: Optional[str] = None, token: Optional[str] = None, binary: Optional[str] = None, port: int = 0,
@@ -58,6 +61,10 @@ class Server:
         self._binary = binary
         self._api_level = options.get("api_level")
         self._options = {"port": port, "api_level": None if options.get("profile_file") else sdk_level(), **options}
+        if options.get("webhook_hosts") is None:
+            self._options["webhook_hosts"] = self._webhook_hosts or os.environ.get(_HOSTS_VARIABLE) or None
+        elif isinstance(options["webhook_hosts"], (list, tuple)):
+            self._options["webhook_hosts"] = ",".join(options["webhook_hosts"]) or "localhost"
         self._process: Optional["subprocess.Popen[bytes]"] = None
         self._log: Optional[IO[bytes]] = None
         self._last_log = ""
@@ -121,6 +128,10 @@ class Server:
         if self._options.get("no_admin"):
             return self
         self._check_version()
+        if not self._is_ours and (hosts := self._options["webhook_hosts"]):
+            self._check_version("the list of webhook hosts", (0, 11))
+            variables = {_HOSTS_VARIABLE: hosts, "SCHEDULER0_EXEC": os.environ.get("SCHEDULER0_EXEC", "")}
+            self._control("POST", "test/settings", {"environment": variables})  # It fails if the server allows more.
         if self._options.get("profile_file"):
             self._api_level = self._api_level or self._control("GET", "settings")["apiLevel"]
         if self._observer:
@@ -183,13 +194,13 @@ class Server:
         self.url = line.split()[-1]
         trust.note_start(self.url)
 
-    def _check_version(self) -> None:
+    def _check_version(self, subject: str = "this package", oldest: "tuple[int, int]" = NEEDED_VERSION) -> None:
         version = self._control("GET", "health")["version"]
-        if tuple(map(int, version.split(".")[:2])) < NEEDED_VERSION:
+        if tuple(map(int, version.split(".")[:2])) < oldest:
             server = find_program(self._binary) if self._is_ours else self.url
             self.stop()
-            needed = "{}.{}.0".format(*NEEDED_VERSION)
-            raise ServerError(f"this package needs scheduler0-mock {needed} or later, but {server} has version {version}")
+            needed = "{}.{}.0".format(*oldest)
+            raise ServerError(f"{subject} needs scheduler0-mock {needed} or later, but {server} has version {version}")
 
     def _has_ended(self) -> bool:
         return bool(self._process and self._starter == os.getpid() and self._process.poll() is not None)

@@ -86,6 +86,7 @@ def case_runner(cases, token, seen):
         for step in [TABLE["steps"][name] for name in case.get("do", []) if name != "fail"]:
             body = json.dumps(step["body"]) if "body" in step else ""
             body = body.replace("$CASE_RUNNER", f"http://{request.headers['Host']}")
+            body = body.replace("$OTHER_HOST", f"http://127.1:{request.server.server_port}")
             send(step["method"], world["url"] + step["path"], body, token)
         for path in case.get("has", {}).keys() - {"apiKey"}:
             world[path] = json.loads(send("GET", f"{world['url']}/__admin/{path}", token=token)[1])
@@ -144,10 +145,13 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
     assert output.count("warning: SCHEDULER0_MOCK_") == sum(text.startswith("SCHEDULER0_") for text in prints), output
 
 
-def test_an_older_program_is_told_the_version_that_is_needed(driver):
-    health = b'{"status": "ok", "version": "0.1.0", "uptimeSeconds": 0}'
+@pytest.mark.parametrize("version, variables, needed", [
+    ("0.1.0", {}, "0.3.0"), ("0.10.1", {"WEBHOOK_HOSTS": "localhost"}, "0.11.0"),
+])
+def test_an_older_program_is_told_the_version_that_is_needed(driver, version, variables, needed):
+    health = json.dumps({"status": "ok", "version": version, "uptimeSeconds": 0}).encode()
     folder, command, _ = driver
     with receiver(lambda request: request.reply(body=health)) as older:
-        code, output = run(folder, *command, SCHEDULER0_MOCK_URL=older.url, CASES='{"any": {}}')
+        code, output = run(folder, *command, **prefixed({"URL": older.url, **variables}), CASES='{"any": {}}')
     assert code != 0
-    assert f"needs scheduler0-mock 0.3.0 or later, but {older.url} has version 0.1.0" in output
+    assert f"needs scheduler0-mock {needed} or later, but {older.url} has version {version}" in output

@@ -54,6 +54,7 @@ package struct Report: Sendable {
     package let uncheckedParts: [String]
     /// The findings that failed a test in strict mode, one for each cause. See ``countStrictFailures()``.
     private(set) var strictFailures: [StrictFailure] = []
+    package var unlistedHosts = UnlistedHosts()
     /// What a sweep has tried.
     package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.

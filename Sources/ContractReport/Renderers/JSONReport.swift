@@ -40,7 +40,7 @@ package struct JSONReport: Sendable {
             "uncheckedParts": .array(report.uncheckedParts.map(JSON.string)),
             "notes": .array(report.notes.map { .string($0) }), "sweep": .array(report.sweepRows.map(\.json)),
         ]
-        return Self.object(fields, adding: "api", report.api)
+        return withOptionalFields(fields)
     }
 
     /// A report with only the fields that merging needs, which is small enough to fetch after every test.
@@ -56,6 +56,12 @@ package struct JSONReport: Sendable {
             "findings": .array(report.findings.map(finding)), "coverage": ["rows": .array(rows)],
             "unchecked": unchecked, "omitted": omitted, "strictFailures": .array(report.strictFailures.map(\.json)),
         ]
+        return withOptionalFields(fields)
+    }
+
+    private func withOptionalFields(_ fields: JSONObject) -> JSON {
+        var fields = fields
+        if !report.unlistedHosts.isEmpty { fields.append("unlistedHosts", report.unlistedHosts.json) }
         return Self.object(fields, adding: "api", report.api)
     }
 

@@ -156,7 +156,7 @@ struct ReportWords {
 
     var remarksOnTheRun: [String] {
         report.unchecked.sorted { $0.key < $1.key }.map { "not checked: \(PlainText.oneLine($0.key)) (\($0.value) ×)" }
-            + report.notes.map(PlainText.oneLine)
+            + report.unlistedHosts.all.map(\.warning) + report.notes.map(PlainText.oneLine)
     }
 
     func percent(_ number: Double) -> String { PlainText.decimal(number) + " %" }

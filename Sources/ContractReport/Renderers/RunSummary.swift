@@ -20,6 +20,7 @@ package struct RunSummary: Sendable {
         lines += section(prefix + "differences from the real server:", [.difference])
         lines += section(prefix + "hazards, which pass here and fail in production:", [.hazard]) { !$0.isRiskyPrompt }
         lines += section(prefix + "hazards, which pass here and may fail in production:", [.hazard], \.isRiskyPrompt)
+        lines += report.unlistedHosts.summary(prefix: prefix, limit: Self.limitPerSection)
         if let omitted = words.omitted { lines.append(prefix + omitted) }
         if showsCoverage { lines.append(prefix + words.coverage) }
         if report.counts.contractViolations > 0 || words.lowCoverage != nil { lines.append(prefix + words.verdict) }

@@ -1,5 +1,6 @@
 import BodyCoding
 import CivilTime
+import ContractReport
 import HTTPSyntax
 import MockCore
 import OpenAPIContract
@@ -19,13 +20,17 @@ struct HTTPDeliveryClient: Sendable {
 
     private let client: HTTPClient
     private let ownServers: Set<HTTPAddress.Server>
+    let hosts: WebhookHosts
+    /// Is told of each host that is neither this machine nor listed, before any connection to it.
+    var noteUnlisted: @Sendable (UnlistedHost) -> Void = { _ in }
 
     /// - Parameters:
     ///   - caFile: A PEM file with certificate authorities to trust in addition to the system's.
     ///   - ownServers: This server's https addresses. It calls its own sinks in plain HTTP, which needs no trust.
-    init(trusting caFile: String?, ownServers: Set<HTTPAddress.Server> = []) {
+    init(trusting caFile: String?, ownServers: Set<HTTPAddress.Server> = [], hosts: WebhookHosts = WebhookHosts()) {
         client = HTTPClient(Dialer(trusting: caFile), reusesConnections: false)
         self.ownServers = ownServers
+        self.hosts = hosts
     }
 
     func close() { client.close() }
@@ -64,6 +69,15 @@ struct HTTPDeliveryClient: Sendable {
         return ownServers.contains(server) ? HTTPClient.withoutTLS(url) : url
     }
 
+    /// Throws if the server may not connect to the host of `url`. Every webhook and every redirect passes here.
+    private func admit(_ url: String, of delivery: Delivery) throws(DeliveryRequest.RequestError) {
+        guard let server = HTTPAddress(url)?.server, !hosts.includes(server) else { return }
+        let host = UnlistedHost(name: server.canonicalHost, isRefused: hosts.entries != nil)
+        let isChosen = delivery.isForwarded && HTTPAddress(delivery.url)?.server.canonicalHost == host.name
+        if host.isRefused || !isChosen { noteUnlisted(host) }
+        if host.isRefused { throw .unlisted(host: host.name) }
+    }
+
     /// Follows redirects and returns the final response. The time limit covers all requests together.
     private func follow(_ delivery: Delivery, within limit: Duration, _ redirects: inout [Redirect]) async throws
         -> Delivered
@@ -71,6 +85,7 @@ struct HTTPDeliveryClient: Sendable {
         let clock = WallClock()
         var request = DeliveryRequest(delivery)
         for _ in 0..<Self.redirectLimit {
+            try admit(request.url, of: delivery)
             var answer = try await client.send(
                 HTTPClient.Request(
                     request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,

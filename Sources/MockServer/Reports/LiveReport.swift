@@ -54,6 +54,8 @@ package final class LiveReport: Sendable {
 
     func add(_ finding: Finding) { state.withLock { $0?.add(finding) } }
 
+    func add(_ host: UnlistedHost, source: String?) { state.withLock { $0?.unlistedHosts.add(host, source: source) } }
+
     func withdraw(_ finding: Finding) { state.withLock { $0?.withdraw(finding) } }
 
     func add(failures: [StrictMode.Failure]) {
@@ -92,11 +94,12 @@ struct ReportedFinding: Sendable {
 }
 
 extension Statistics {
-    /// Starts the report over all worlds, with the differences that have occurred so far.
+    /// Starts the report over all worlds, with the differences and the unlisted hosts that have occurred so far.
     package func startReport(with report: Report) {
         guard !liveReport.isStarted else { return }
         let earlier = differencesByAdvice
         liveReport.start(with: report)
         liveReport.add(earlier, source: nil)
+        for host in unlistedHosts { liveReport.add(host, source: nil) }
     }
 }

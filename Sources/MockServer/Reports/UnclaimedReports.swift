@@ -19,7 +19,8 @@ final class UnclaimedReports: Sendable {
                 reports[world] = live
                 return live
             }
-            return live.restart(with: empty).flatMap { $0.exchangeCount > 0 || !$0.findings.isEmpty ? $0 : nil }
+            guard let report = live.restart(with: empty) else { return nil }
+            return report.exchangeCount > 0 || !report.findings.isEmpty || !report.unlistedHosts.isEmpty ? report : nil
         }
     }
 }

@@ -95,6 +95,11 @@ final class WorldReports: WorldObserver {
         for report in reports(of: test.withLock { $0 }) { report.add(failures: failures) }
     }
 
+    func add(_ host: UnlistedHost) {
+        let test = test.withLock { $0 }
+        for report in reports(of: test) { report.add(host, source: test.name) }
+    }
+
     func didMeet(_ differences: [Differences.Entry]) {
         let test = test.withLock { $0 }
         for report in reports(of: test) {

@@ -12,7 +12,9 @@ struct Opened {
 
     init(_ options: ServerOptions, port: Int) throws(StartError) {
         self.port = port
-        deliveryClient = HTTPDeliveryClient(trusting: options.caFile, ownServers: options.httpsServers(port: port))
+        deliveryClient = HTTPDeliveryClient(
+            trusting: options.caFile, ownServers: options.httpsServers(port: port),
+            hosts: try Self.webhookHosts(options))
         baseURL = options.baseURL(port: port)
         var world = options.world
         world.address = Listener.Address.tcp(host: options.host, port: port).description
@@ -52,6 +54,13 @@ struct Opened {
             isStrict: options.world.strictContract,
             document: document, statistics: statistics, clock: clock,
             logger: options.logger)
+    }
+
+    private static func webhookHosts(_ options: ServerOptions) throws(StartError) -> WebhookHosts {
+        let target = options.world.forwardTo.flatMap { HTTPAddress($0)?.server.host }
+        do { return try WebhookHosts(options.webhookHosts, implied: [options.host, target].compactMap(\.self)) } catch {
+            throw StartError("webhookHosts: \(error)")
+        }
     }
 
     private static func checkControlTable() throws(StartError) {

@@ -9,6 +9,7 @@ enum TestControl {
         let body = context.call.body
         let worlds = context.worlds
         let setUp = try TestSetUp(context.call.body)
+        try setUp.environment.check(worlds.webhookHosts)
         let name = body.text("name") ?? body.text("place").map(worlds.unnamedTests.nextName)
         worlds.reopen(context.name)
         let world = try await worlds.open(context.name, awaitsSeed: true)
@@ -54,7 +55,9 @@ enum TestControl {
     }
 
     static func settings(_ context: ServerCall) throws -> HTTPResponse {
-        ControlResponse.json(SettingsLayers.resolve(try TestEnvironment(context.call.body).settings()))
+        let environment = try TestEnvironment(context.call.body)
+        try environment.check(context.worlds.webhookHosts)
+        return ControlResponse.json(SettingsLayers.resolve(try environment.settings()))
     }
 
     /// The body with the name and the clock that the server has chosen.

@@ -21,6 +21,7 @@ struct TestEnvironment: Sendable {
         case profile = "PROFILE"
         case executionQuota = "EXECUTION_QUOTA"
         case webhookTimeout = "WEBHOOK_TIMEOUT"
+        case webhookHosts = "WEBHOOK_HOSTS"
         case flaskPrefix = "FLASK_PREFIX"
         case flaskTimezone = "FLASK_TIMEZONE"
         case flaskAuth = "FLASK_AUTH"
@@ -94,6 +95,24 @@ struct TestEnvironment: Sendable {
     var acceptedDifferences: [String] {
         let listed = (self[.acceptDifference] ?? "").split { $0 == "," || $0.isWhitespace }
         return listed.map(String.init) + (exec?.strings("acceptDifferences") ?? [])
+    }
+
+    /// Throws if the run has a list of webhook hosts, and the server would call a host beyond it.
+    func check(_ hosts: WebhookHosts) throws(ControlError) {
+        guard let list = self[.webhookHosts] else { return }
+        let name = Variable.webhookHosts.name
+        let wanted: WebhookHosts
+        do { wanted = try WebhookHosts(WebhookHosts.entries(in: list)) } catch {
+            throw ControlError(status: 400, error: "\(name): \(error)", hint: "localhost allows only this machine")
+        }
+        if hosts.isWithin(wanted) { return }
+        let allowed = hosts.entries.map { "allows \($0.joined(separator: ","))" } ?? "has no such list"
+        let option = "--webhook-hosts '\((wanted.entries ?? []).joined(separator: ","))'"
+        throw ControlError(
+            status: 409, error: "\(name): the tests limit their webhook hosts, but their server \(allowed)",
+            hint: exec == nil
+                ? "a server reads the list when it starts; start it with \(option), or set the variable before the run"
+                : "give \(option) to `scheduler0-mock exec` or `sweep`")
     }
 
     /// Whether the server outlives the run, so that a failed test's world can be inspected afterwards.

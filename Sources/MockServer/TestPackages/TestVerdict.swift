@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import HTTPSyntax
 import MockCore
 import Scheduler0MockSecrets
@@ -18,9 +19,10 @@ enum TestVerdict {
         let newFindings =
             isUnfinished ? [] : world.test.takeNew(setUp.strictMode.findings(in: world.reports.own.report))
         let findings = hasPassed ? newFindings.compactMap(setUp.strictMode.failure) : []
+        let allowed = newFindings.filter { setUp.strictMode.failure(for: $0) == nil }
+        let hosts = world.reports.own.report?.unlistedHosts.all ?? []
         // `exec` prints a summary of its own.
-        let notices =
-            setUp.environment.exec == nil ? newFindings.filter { setUp.strictMode.failure(for: $0) == nil } : []
+        let notices = setUp.environment.exec == nil ? allowed.map(\.notice) + hosts.map(notice) : []
         if !body.flag("expectsFailure") { world.reports.add(failures: findings) }
         var failure = StrictMode.lines(findings)
         var warnings: [String] = []
@@ -56,11 +58,16 @@ enum TestVerdict {
             "failed": .bool(hasFailed), "failure": .string(TestSummary.printable(failure)),
             "findings": .array(findings.map(\.json) + forbidden.map(\.forbiddenFinding)),
             "report": .string(TestSummary.printable(report)),
-            "warnings": TestSummary.printableList(warnings), "notices": .array(notices.map(\.notice)),
+            "warnings": TestSummary.printableList(warnings), "notices": .array(notices),
             "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
             "missingPath": .string(missingPath ?? ""), "unused": .array(noted.map(\.json)),
         ])
+    }
+
+    private static func notice(about host: UnlistedHost) -> JSON {
+        let text = JSON.string(TestSummary.printable([host.warning]))
+        return ["cause": text, "text": text, "important": true]
     }
 
     private static func describe(handlerError error: ControlValues) -> [String] {

@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import MockCore
 
 /// A world as the server holds it: its actor and its observers. Only this type knows which observers there are.
@@ -53,8 +54,12 @@ final class ServedWorld: Sendable {
         var observers: [any WorldObserver] = [
             sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
         ]
-        var client = recipe.deliveryClient
-        if instruments.replay != nil { client = replay ?? ReplayClient(of: nil) }
+        var overHTTP = recipe.deliveryClient
+        overHTTP.noteUnlisted = { [reports] host in
+            log.add(host)
+            reports.add(host)
+        }
+        let client: any DeliveryClient = instruments.replay == nil ? overHTTP : replay ?? ReplayClient(of: nil)
         if let replay { observers.append(replay) }
         actor = WorldActor(
             world, wall: began, clock: recipe.clock, followsClock: instruments.replay == nil, client: client,

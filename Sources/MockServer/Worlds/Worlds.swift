@@ -13,7 +13,7 @@ final class Worlds: Sendable {
         var databasePath: String?
         var document: APIDocument
         var clock: WallClock
-        var deliveryClient: any DeliveryClient
+        var deliveryClient: HTTPDeliveryClient
         var statistics: Statistics
         var logger: Logger
         /// The maximum number of worlds, not counting the default one.
@@ -178,6 +178,7 @@ final class Worlds: Sendable {
 
     var statistics: Statistics { recipe.statistics }
     var clock: WallClock { recipe.clock }
+    var webhookHosts: WebhookHosts { recipe.deliveryClient.hosts }
 
     /// Returns free memory to the system. This scans all memory, so worlds dropped within a second share one pass.
     private func giveMemoryBack() {

@@ -13,6 +13,9 @@ final class TestServer: Sendable {
     static let isSweeping = ProcessInfo.processInfo.environment["SCHEDULER0_SWEEP"] != nil
     static let shared = Task.detached { try await TestServer() }
     private static let oldestVersion = "0.3.0"
+    private static let hostsVariable = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
+    /// A server before 0.11.0 would only warn of these.
+    private static let newerVariables = [hostsVariable]
 
     let url: String
     /// Nil if the server is another process's.
@@ -27,7 +30,11 @@ final class TestServer: Sendable {
             own = nil
             try await checkVersion()
         } else {
-            let server = try await MockServer.start()
+            var options = ServerOptions()
+            do { options.webhookHosts = try Self.variables[Self.hostsVariable].map(WebhookHosts.entries) } catch {
+                throw TestWorld.Failure("\(Self.hostsVariable): \(error)")
+            }
+            let server = try await MockServer.start(options)
             url = server.baseURL
             own = server
         }
@@ -47,9 +54,11 @@ final class TestServer: Sendable {
 
     private func checkVersion() async throws {
         let version = try await ControlClient(baseURL: url).call("GET", "health")["version"]?.stringValue ?? "none"
-        guard version.compare(Self.oldestVersion, options: .numeric) == .orderedAscending else { return }
+        let variable = Self.newerVariables.first { Self.variables[$0] != nil }
+        let needed = variable == nil ? Self.oldestVersion : "0.11.0"
+        guard version.compare(needed, options: .numeric) == .orderedAscending else { return }
         throw TestWorld.Failure(
-            "this package needs scheduler0-mock \(Self.oldestVersion) or later, but \(url) has version \(version)")
+            "\(variable ?? "this package") needs scheduler0-mock \(needed) or later, but \(url) has version \(version)")
     }
 
     /// A name that never repeats. It seeds its world's IDs, so it differs between runs only on a shared server.

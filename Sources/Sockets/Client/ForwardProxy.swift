@@ -13,7 +13,7 @@ package struct ForwardProxy: Sendable {
         let names = (target.usesTLS ? ["https_proxy", "HTTPS_PROXY"] : ["http_proxy"]) + ["all_proxy", "ALL_PROXY"]
         let exempt = first(of: ["no_proxy", "NO_PROXY"])?.value.split { $0 == "," || $0.isWhitespace } ?? []
         guard let (name, value) = first(of: names), !target.isLoopback,
-            !exempt.contains(where: { Self.entry($0.lowercased(), covers: target) })
+            !exempt.contains(where: { HostPattern(String($0)).covers(target) })
         else { return nil }
         let url = value.firstRange(of: "://") == nil ? "http://\(value)" : value
         guard let address = HTTPAddress(url, defaultHTTPPort: 1080) else {
@@ -24,23 +24,5 @@ package struct ForwardProxy: Sendable {
         }
         server = address.server
         authorization = HTTPAddress.basicAuthorization(in: url)
-    }
-
-    /// An entry of `no_proxy` is `*`, a domain (with its subdomains), an IP address or a CIDR block.
-    private static func entry(_ entry: String, covers target: HTTPAddress.Server) -> Bool {
-        if entry == "*" { return true }
-        guard let address = HTTPAddress.Server.addressBytes(target.host) else {
-            let domain = entry.split(separator: ".").joined(separator: ".")
-            return target.canonicalHost == domain || target.canonicalHost.hasSuffix(".\(domain)")
-        }
-        let parts = entry.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
-        let width = address.count * 8
-        guard let network = HTTPAddress.Server.addressBytes(String(parts[0])), network.count == address.count,
-            let bits = parts.count == 2 ? Int(parts[1]) : width, (0...width).contains(bits)
-        else { return false }
-        return (0..<bits).allSatisfy { bit in
-            let difference: UInt8 = address[bit / 8] ^ network[bit / 8]
-            return difference << (bit % 8) < 0x80
-        }
     }
 }

@@ -6,7 +6,7 @@
 
 extension HTTPAddress.Server {
     /// The host in lower case, without a trailing dot.
-    var canonicalHost: String { (host.hasSuffix(".") ? String(host.dropLast()) : host).lowercased() }
+    package var canonicalHost: String { (host.hasSuffix(".") ? String(host.dropLast()) : host).lowercased() }
 
     /// RFC 6761, 6.3: these names are loopback, whatever the resolver says.
     var isLocalhost: Bool { canonicalHost == "localhost" || canonicalHost.hasSuffix(".localhost") }

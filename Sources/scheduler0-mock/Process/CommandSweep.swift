@@ -38,7 +38,7 @@ struct CommandSweep {
     var warnings: [String] {
         passing.hazards.filter { $0.severity != .accepted }.compactMap(\.namedMessage).map {
             PlainText.oneLine("The passing run has the hazard \($0)")
-        }
+        } + passing.unlistedHosts.map { "In the passing run, \($0.warning)" }
     }
 
     private static func passed(_ run: SweepRunner.Run, _ problem: String) throws(CommandFailure) -> SweepRunner.Run {

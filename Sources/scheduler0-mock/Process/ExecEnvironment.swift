@@ -8,12 +8,14 @@ enum ExecEnvironment {
     /// This process's variables, with the server's address and credentials. A seed without a credential leaves the key
     /// and the secret out.
     static func variables(
-        _ server: RunningServer, _ world: WorldOptions, _ environment: Environment
+        _ server: RunningServer, _ options: ServerOptions, _ environment: Environment
     ) throws -> [String: String] {
         var variables = environment.variables
         variables["SCHEDULER0_BASE_URL"] = server.baseURL
-        variables["SCHEDULER0_USERNAME"] = world.operatorUsername
-        variables["SCHEDULER0_PASSWORD"] = world.operatorPassword
+        variables["SCHEDULER0_USERNAME"] = options.world.operatorUsername
+        variables["SCHEDULER0_PASSWORD"] = options.world.operatorPassword
+        // The option overrides the variable for the tests too, which compare their list with the server's.
+        variables[Environment.variable(for: "webhook-hosts")] = options.webhookHosts?.joined(separator: ",")
         // The official command-line client refuses to write without an actor.
         if variables["SCHEDULER0_ACTOR"]?.isEmpty != false { variables["SCHEDULER0_ACTOR"] = "scheduler0-mock" }
         let login = try waitFor { try await server.world().call("GET", "login") }

@@ -20,6 +20,7 @@ struct SweepRunner {
         let recordings: RecordingArchive?
         /// These are collected only in a run without a variant.
         var hazards: [Finding] = []
+        var unlistedHosts: [UnlistedHost] = []
     }
 
     let command: [String]
@@ -48,7 +49,7 @@ struct SweepRunner {
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         if variant == nil { server.statistics.startReport(with: report) }
         let exitCode = Result {
-            var variables = try ExecEnvironment.variables(server, options.world, environment)
+            var variables = try ExecEnvironment.variables(server, options, environment)
             variables["SCHEDULER0_EXEC"] = try Exec.pluginInstructions(
                 server, flags, options.world, environment, api: api
             ).text
@@ -59,10 +60,11 @@ struct SweepRunner {
         }
         try waitFor { try await server.stop() }
         let output = outputFile.flatMap { try? Data(contentsOf: URL(fileURLWithPath: $0), options: .mappedIfSafe) }
+        let found = server.statistics.liveReport.report
         return Run(
             uses: session.uses, exitCode: try exitCode.get(),
             output: String(decoding: output?.suffix(1 << 20) ?? Data(), as: UTF8.self),
             recordings: options.instruments.archive,
-            hazards: server.statistics.liveReport.report?.findings.filter { $0.kind == .hazard } ?? [])
+            hazards: found?.findings.filter { $0.kind == .hazard } ?? [], unlistedHosts: found?.unlistedHosts.all ?? [])
     }
 }

@@ -5,7 +5,15 @@ import Scheduler0MockUserInput
 
 /// How the server and the application reach each other; `serve`, `exec` and `sweep` share these options.
 struct NetworkFlags: ParsableArguments {
-    @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
+    @Option(
+        help: ArgumentHelp(
+            "Send webhooks only to this machine and these hosts, separated by commas; localhost allows no other. "
+                + "(default: any host)", valueName: "list"))
+    var webhookHosts: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Send all webhooks to this origin or local port, keeping their path and query.", valueName: "url"))
     var forwardTo: String?
 
     @Option(
@@ -21,12 +29,20 @@ struct NetworkFlags: ParsableArguments {
     func apply(to options: inout ServerOptions, _ environment: Environment) throws(CommandFailure) {
         options.caFile = try trust.path(environment)
         options.allowedOrigins = try cors.origins(environment)
+        let hosts = webhookHosts.isEmpty ? nil : webhookHosts.joined(separator: ",")
+        if let list = try environment.value(hosts, "webhook-hosts") {
+            do { options.webhookHosts = try WebhookHosts.entries(in: list) } catch {
+                let source = hosts == nil ? Environment.variable(for: "webhook-hosts") : "--webhook-hosts"
+                throw .cannotStart("\(source): \(error)")
+            }
+        }
         if let url = try environment.value(forwardTo, "forward-to") {
             guard options.world.deliveries == .live else {
                 throw .cannotStart("--forward-to has no effect with --deliveries simulated")
             }
+            let isPort = url.contains(/^\d{1,5}(\/|$)/)
             let base: BaseURL
-            do { base = try BaseURL(url.contains(":/") ? url : "http://\(url)") } catch {
+            do { base = try BaseURL(url.contains(":/") ? url : "http://\(isPort ? "localhost:" : "")\(url)") } catch {
                 throw .cannotStart("--forward-to: \(error)")
             }
             options.world.forwardTo = base.withLogin

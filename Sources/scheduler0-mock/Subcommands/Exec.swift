@@ -67,7 +67,7 @@ struct Exec: ParsableCommand {
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         server.statistics.startReport(with: report)
         let result = Result {
-            var variables = try ExecEnvironment.variables(server, options.world, environment)
+            var variables = try ExecEnvironment.variables(server, options, environment)
             let accepted = report.acceptedDifferences.sorted()
             variables["SCHEDULER0_EXEC"] =
                 try Self.pluginInstructions(server, world, options.world, environment, api: api, accepting: accepted)

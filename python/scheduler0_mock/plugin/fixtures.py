@@ -14,7 +14,7 @@ from . import hooks
 from .keys import TITLE, WORLDS  # noqa: F401 (both have been importable from pytest_plugin)
 from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
     CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, check_tls, choose, detect_exec,
-    environment_lines, fail, is_strict, marked, option, read_run_settings,
+    environment_lines, fail, is_strict, limit_webhook_hosts, marked, option, read_run_settings,
 )
 from .pytest_internals import add_last_finalizer
 
@@ -35,6 +35,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Runs before pytest-django reads its settings."""
     detect_exec(early_config)
+    limit_webhook_hosts(early_config)
     if lines := environment_lines(early_config):
         from .environment import Environment
 

@@ -36,6 +36,7 @@ OPTIONS = {
     "token": "the admin token of that server",
     "binary": "the server executable to use instead of the bundled one",
     "tls": "serve HTTPS: a world's url is https://, client() trusts it, and ca_file is for other clients",
+    "webhook_hosts": "send webhooks only to this machine and these hosts; localhost allows no other (default: any host)",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
@@ -61,6 +62,7 @@ _KINDS: Dict[str, Dict[str, Any]] = {
     **{name: {"action": "store_true", "default": None} for name in _SWITCHES},
     "skip_operation": {"action": "append", "metavar": "ID"},
     "accept_difference": {"action": "append", "metavar": "NAME"},
+    "webhook_hosts": {"action": "append", "metavar": "LIST"},
     "report": {"action": "append", "metavar": "FORMAT=FILE"},
 }
 
@@ -106,7 +108,7 @@ def detect_exec(config: pytest.Config) -> None:
 
 def read_run_settings(config: pytest.Config, needs_profile_file: bool = True) -> None:
     """Reads the environment and the profile file before any test can change them."""
-    names = ["profile_file", "profile", "execution_quota", "webhook_timeout", *_FLASK_OPTIONS]
+    names = ["profile_file", "profile", "execution_quota", "webhook_timeout", "webhook_hosts", *_FLASK_OPTIONS]
     fields: Dict[str, Any] = run_variables(config, names)
     for name, value in os.environ.items():
         if name.startswith(_PREFIX) and name not in _OWN_VARIABLES:
@@ -239,6 +241,18 @@ def check_switches(config: pytest.Config) -> None:
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
     if has_scoped_jobs(config) and not environment_lines(config):
         raise pytest.UsageError(f"{SCOPED_JOBS} needs {ENVIRONMENT}, without which no job is copied")
+
+
+def limit_webhook_hosts(config: pytest.Config) -> None:
+    """Gives the run's list to every `Server`, including those that fixtures and tests create themselves."""
+    if hosts := option(config, "webhook_hosts"):
+        from ..server import Server
+
+        if not as_list(hosts):
+            raise pytest.UsageError("scheduler0_mock_webhook_hosts: the list is empty; localhost allows only this machine")
+        patch = pytest.MonkeyPatch()
+        patch.setattr(Server, "_webhook_hosts", ",".join(as_list(hosts)))
+        config.add_cleanup(patch.undo)
 
 
 def check_tls(config: pytest.Config, url: str) -> None:

@@ -124,6 +124,7 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
             return 2, printable(f"scheduler0-mock: no summary: {error}")
     summary = done.stderr.decode(errors="replace").partition("\nUsage:")[0]
     summary = summary.replace("to accept it: --", "to accept it: --scheduler0-mock-")
+    summary = summary.replace(" --webhook-hosts", " --scheduler0-mock-webhook-hosts")
     # The program has escaped users' text in the reports. Escaping them again would disarm GitHub's annotations.
     return done.returncode, (printable(summary) + done.stdout.decode(errors="replace")).strip()
 
@@ -196,7 +197,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
 
 def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
     """Whether anything was found, or the mock was started and never called."""
-    if any(part["findings"] for part in parts):
+    if any(part["findings"] or part.get("unlistedHosts") for part in parts):
         return True
     if _LOST_PART in parts:
         return False
