@@ -2,6 +2,7 @@ package scheduler0mock
 
 import (
 	"encoding/json"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -102,11 +103,19 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 // warnIn uses the test's log where that is shown. `go test -json` lists any other output under the test that wrote last.
 func warnIn(t reporter, warning string) {
 	t.Helper()
-	if _, isTest := t.(*testing.T); !isTest || !testing.Verbose() {
+	if _, isTest := t.(*testing.T); !isTest || !isVerbose() {
 		warn(warning)
 	} else if _, isKnown := warned.LoadOrStore(warning, true); !isKnown {
 		t.Logf("scheduler0-mock: warning: %s", warning)
 	}
+}
+
+// A test may replace flag.CommandLine, after which testing.Verbose panics.
+var testFlags = flag.CommandLine
+
+func isVerbose() bool {
+	verbose := testFlags.Lookup("test.v")
+	return verbose != nil && verbose.Value.String() != "false"
 }
 
 // reportBeforeTimeout prints the report just before -timeout ends the process, which then runs no cleanup.

@@ -52,6 +52,12 @@ extension URLParts {
     /// Whether the path is that of a sink in any world.
     package var isSinkPath: Bool { sinkName != nil }
 
+    /// The name of the world that the path is in.
+    package var worldName: String {
+        let segments = path.split(separator: "/")
+        return segments.first == "worlds" && segments.count > 1 ? segments[1].percentDecoded() : "default"
+    }
+
     package var sinkName: Substring? {
         let segments = path.split(separator: "/")
         let inWorld = segments.dropFirst(segments.first == "worlds" ? 2 : 0)

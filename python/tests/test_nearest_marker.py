@@ -81,3 +81,26 @@ def test_only_the_functions_own_parameter_beats_its_marker(passes):
             def test_generator(self, scheduler0_mock, profile):
                 check(scheduler0_mock, profile)
     """, count=11)
+
+
+def test_a_parameter_keeps_its_marker_when_a_plugin_replaces_its_value(passes):
+    passes("""
+        import pytest
+        mark = pytest.mark.scheduler0_mock
+        SERVER = mark(profile="server")
+
+        @pytest.fixture(autouse=True)
+        def resolve_lazy_values(request):
+            values = request.node.callspec.params
+            values.update({name: value() for name, value in values.items() if callable(value)})
+
+        @pytest.fixture(params=[1, pytest.param(2, marks=SERVER)])
+        def outer():
+            pass
+
+        @mark(profile="documented")
+        @pytest.mark.parametrize(
+            "profile, _", [(lambda: "documented", 1), pytest.param(lambda: "server", 1, marks=SERVER)])
+        def test_lazy(scheduler0_mock, outer, profile, _):
+            assert scheduler0_mock.settings()["profile"] == profile
+    """, count=4)

@@ -65,7 +65,7 @@ def test_each_fault_gives_the_same_result_again(scheduler0_mock, name, count):
 
 
 @pytest.mark.parametrize("urls", [
-    ["/__sink/a/one", "/__sink/a/two"], ["/__sink/a", "/__sink/b"], ["/__sink/a?over=http", "/__sink/a"],
+    ["/__sink/a/one", "/__sink/a/two"], ["/__sink/a", "/__sink/b"], ["/__sink/a?x=1", "/__sink/a"],
     ["{alias}/__sink/a", "/__sink/a"],
 ], ids=" ".join)
 def test_several_urls_and_faults_give_the_same_result_and_replay(scheduler0_mock, cli, urls):
@@ -93,7 +93,7 @@ def test_the_order_does_not_depend_on_other_receivers(scheduler0_mock):
     assert jobs_at_sink(world) == [*range(41, 71)] * 2
 
 
-@pytest.mark.parametrize("url", ["/__sink/audit", "/__sink/audit?over=http"])
+@pytest.mark.parametrize("url", ["/__sink/audit", "/__sink/audit?x=1"])
 def test_a_handler_sees_all_webhooks_that_sinks_get_at_its_instant(scheduler0_mock, cli, url):
     world, counts = scheduler0_mock, []
     create_jobs(world, 1)

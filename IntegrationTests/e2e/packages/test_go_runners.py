@@ -39,6 +39,11 @@ def test_a_parallel_tests_note_is_listed_under_that_test(go_test):
     assert noted == ["TestUnusedInParallel/unused"]
 
 
+@pytest.mark.parametrize("flags", [[], ["-test.v"]])
+def test_a_note_is_printed_after_a_test_has_replaced_the_flags(go_test, flags):
+    assert "never took effect" in succeed(go_test.folder, "./runners.test", "-test.run=TestNewFlags", *flags)
+
+
 def test_a_handlers_failures_are_in_the_report(go_test):
     results = {name: text for name, (_, text) in go_results(go_test("TestHandler")[1]).items()}
     for text in results.values():

@@ -4,6 +4,7 @@ import json
 
 import pytest
 from support.crowded_sink import create_jobs
+from support.record_release import call
 from support.released_files import RELEASES, read_recording
 
 pytestmark = pytest.mark.any_pytest
@@ -139,3 +140,35 @@ def test_copies_that_raced_with_requests_over_http_replay_the_same_each_time(rep
     recording = read_recording(RELEASES / "cceba55/crowded-overlap.json.gz")
     (output,) = {replay(recording, step=0) for _ in range(3)}
     assert "other runs were retried" in output
+
+
+@pytest.mark.parametrize("retries", [0, 1])
+@pytest.mark.parametrize("path, old, new, is_excused", [
+    ("/api/v1/jobs/1", '"0 0 *', '"0 1 *', False),
+    ("/api/v1/jobs/1", '\\"state\\":1', '\\"state\\":2', False),
+    ("/api/v1/accounts/123", "Quickstart", "Other", False),
+    ("/api/v1/executions/totals", '"success":true', '"success":false', False),
+    ("/api/v1/executions/totals", '"failed":', '"failed":1', True),
+    ("/__admin/jobs", '"timezone":"UTC"', '"timezone":"CET"', False),
+    ("/__admin/jobs", '"state":"success"', '"state":"failed"', True),
+    ("/__admin/schedule", '"0 0 *', '"0 1 *', False),
+    ("/__admin/schedule", '"jobId":1,', '"jobId":99,', None),
+    ("/__admin/faults", '"matched":', '"matched":1', None),
+])
+def test_only_the_fields_that_results_decide_are_excused(scheduler0_mock, replay, retries, path, old, new, is_excused):
+    """None stands for a field that results decide only through retries."""
+
+    def change(body):
+        text = json.dumps(body, separators=(",", ":"))
+        assert old in text
+        body.update(json.loads(text.replace(old, new, 1)))
+
+    world = scheduler0_mock
+    create_jobs(world, 40, retryMax=retries, data='{"state":1}')
+    world.sink("quickstart").answer(*[200, 500] * 40)
+    world.fault("webhook-twice", every=3)
+    world.advance(hours=1)
+    call(world.url, "GET", path)
+    output = replay(world.call("GET", "recording") | {"revision": 12}, change)
+    is_excused = retries if is_excused is None else is_excused
+    assert "Not compared: the results of runs" in output if is_excused else output == 1

@@ -49,6 +49,9 @@ package enum OldRule {
     case copiesAreSentTogether
     /// Webhooks that reached a sink over HTTP, or that a fault ended, were under way together.
     case indirectWebhooksTakeNoTurns
+    /// A sink got a manual run's webhook over HTTP, and so any whose URL was not plain. Such a webhook is a step of the
+    /// recording, like one that a fault has ended.
+    case someSinksAreCalledOverHTTP
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -66,6 +69,7 @@ package enum OldRule {
         case .manualRunsAreNotPrevious: 9
         case .copiesAreSentTogether: 11
         case .indirectWebhooksTakeNoTurns: 12
+        case .someSinksAreCalledOverHTTP: 13
         }
     }
 }

@@ -137,6 +137,10 @@ public struct SinkResponse: Sendable {
     public let delay: Span
     /// Whether the server really waits for the delay. It does not if the clock is frozen.
     public let takesRealTime: Bool
+
+    /// Tells a sender that has come over HTTP, as after a redirect, of a timeout that a frozen clock has skipped.
+    package static let timeoutHeader = "X-Mock-Timed-Out"
+    package var isTimeout: Bool { delay >= Delivery.timeLimit }
 }
 
 extension World {
@@ -151,21 +155,5 @@ extension World {
             engine.failures.append("\(error)")
             return SinkResponse(response: ControlError.ours(error).response, delay: .zero, takesRealTime: false)
         }
-    }
-
-    /// Passes a webhook directly to a sink of this world. Returns nil if it has a fault or must be sent over HTTP.
-    public func handToSink(_ delivery: Delivery, wall: Instant) -> SinkResponse? {
-        let sinks = baseURL + "/__sink/"
-        let target = delivery.url.hasPrefix(sinks) ? delivery.url : delivery.insideURL
-        guard delivery.fault == nil, target.hasPrefix(sinks) else { return nil }
-        let name = String(target.dropFirst(sinks.count).prefix { $0 != "/" })
-        let isPlain = name.utf8.allSatisfy { byte in
-            byte | 0x20 &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10 || "-_.".utf8.contains(byte)
-        }
-        guard !name.isEmpty, isPlain else { return nil }
-        let url = URLParts(delivery.url)
-        let headers = delivery.headers + [("Host", url.authority ?? ""), ("Content-Length", "\(delivery.body.count)")]
-        let call = HTTPRequest(method: delivery.method, path: url.path, headers: headers, body: delivery.body)
-        return receive(sink: name, call: call, wall: wall)
     }
 }

@@ -47,14 +47,6 @@ extension World {
         return (executors ?? []).filter { $0.type == .webhookURL }
     }
 
-    /// Whether a webhook's URL is that of a sink of this world, under any of its names and with any login and query.
-    package func isForOwnSink(_ delivery: Delivery, aliases: Set<String>) -> Bool {
-        guard !delivery.isForwarded else { return false }
-        let (url, sinks) = (URLParts(delivery.insideURL), URLParts(baseURL + "/__sink/"))
-        let prefixes = [sinks.path] + aliases.map { "/worlds/\($0)/__sink/" }
-        return url.hostAndPort == sinks.hostAndPort && prefixes.contains { url.path.hasPrefix($0) }
-    }
-
     package func usesOldRule(_ rule: OldRule) -> Bool { options.usesOldRule(rule) }
 
     /// Records the `Host` that a client used to reach this world. It survives a reset.

@@ -29,13 +29,13 @@ enum SharedWorldControl {
 
     static func setAlias(_ context: ServerCall) async throws -> HTTPResponse {
         let alias = try alias(context)
-        try await context.worlds.open(context.name).actor.noteAlias(alias.text)
-        context.worlds.setAlias(alias, of: context.name)
+        _ = try await context.worlds.open(context.name)
+        context.worlds.aliases.set(alias, of: context.name)
         return ControlResponse.done
     }
 
     static func removeAlias(_ context: ServerCall) throws -> HTTPResponse {
-        context.worlds.setAlias(try alias(context), of: nil)
+        context.worlds.aliases.set(try alias(context), of: nil)
         return ControlResponse.done
     }
 

@@ -19,12 +19,8 @@ extension HTTPDeliveryClient: DeliveryClient {
         do { if fault.pause > .zero { try await Task.sleep(for: fault.pause.duration) } } catch {
             return Delivered(outcome: .cancelled)
         }
-        switch fault.end {
-        case .answered(let status): return Delivered(outcome: .answered(status: status))
-        case .refused: return Delivered(outcome: .failed(reason: "nothing listens there"))
-        case .timedOut: return Delivered(outcome: .timedOut)
-        case nil: return await deliver(delivery, timeout: timeout)
-        }
+        if let end = fault.end { return Delivered(end) }
+        return await deliver(delivery, timeout: timeout)
     }
 }
 

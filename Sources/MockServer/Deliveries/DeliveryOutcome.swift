@@ -76,9 +76,18 @@ extension Delivered {
         }
     }
 
+    /// The result that a fault gives a webhook in place of sending it.
+    init(_ end: WebhookFault.End) {
+        switch end {
+        case .answered(let status): self.init(outcome: .answered(status: status))
+        case .refused: self.init(outcome: .failed(reason: "nothing listens there"))
+        case .timedOut: self.init(outcome: .timedOut)
+        }
+    }
+
     init(withoutWaiting handed: SinkResponse) {
         let response = handed.response
-        if handed.delay < Delivery.timeLimit {
+        if !handed.isTimeout {
             self.init(
                 outcome: .answered(status: response.status), headers: response.headers, body: response.bodyBytes())
         } else {

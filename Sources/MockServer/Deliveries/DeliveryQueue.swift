@@ -20,7 +20,8 @@ struct DeliveryQueue {
 
     private struct Open {
         let receiver: String
-        let task: Task<Void, Never>
+        /// A webhook in the `SinkLine` has none.
+        let task: Task<Void, Never>?
     }
 
     /// The key is the whole URL, because a server may hang at one path and work at another.
@@ -33,7 +34,7 @@ struct DeliveryQueue {
     /// The world's generation when unwanted deliveries were last dropped.
     var generation = 0
 
-    var openCount: Int { open.count }
+    var taskCount: Int { open.values.count { $0.task != nil } }
 
     /// How many deliveries each of this many receivers gets at once.
     static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }
@@ -52,7 +53,7 @@ struct DeliveryQueue {
     /// Removes and returns the next delivery that can start.
     mutating func popStartable() -> Delivery? { ready.popFirst() }
 
-    mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>) {
+    mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>?) {
         open[delivery.id] = Open(receiver: Self.receiver(of: delivery), task: task)
     }
 
@@ -88,11 +89,11 @@ struct DeliveryQueue {
         let dropped = ready.filter { isUnwanted($0.id) }
         ready.removeAll { isUnwanted($0.id) }
         for delivery in dropped { makeRoom(at: Self.receiver(of: delivery)) }
-        for (id, open) in open where isUnwanted(id) { open.task.cancel() }
+        for (id, open) in open where isUnwanted(id) { open.task?.cancel() }
     }
 
     mutating func cancel() {
-        for open in open.values { open.task.cancel() }
+        for open in open.values { open.task?.cancel() }
         self = DeliveryQueue()
     }
 }

@@ -55,14 +55,16 @@ struct DeliveryRequest: Sendable {
     }
 }
 
-extension DeliveryRequest {
+extension Headers {
     /// Adds basic authentication for a user name and password in the URL, as Go's client does.
-    var headersOnTheWire: Headers {
-        guard let login = HTTPAddress.basicAuthorization(in: url),
-            headers["Authorization"] == nil
-        else { return headers }
-        return headers + [("Authorization", login)]
+    func addingLogin(of url: String) -> Headers {
+        guard let login = HTTPAddress.basicAuthorization(in: url), self["Authorization"] == nil else { return self }
+        return self + [("Authorization", login)]
     }
+}
+
+extension DeliveryRequest {
+    var headersOnTheWire: Headers { headers.addingLogin(of: url) }
 
     init(_ delivery: Delivery) {
         self.init(

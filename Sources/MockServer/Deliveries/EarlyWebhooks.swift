@@ -38,7 +38,7 @@ final class EarlyWebhooks {
         while !unanswered.insert(urgent.id).inserted { urgent.id -= 1 }
         let delivery = early.isLoggedWithRun ? actor.prepared(urgent) : urgent
         let run = EarlyWebhook.RunID(urgent)
-        let sinkResponse = actor.turn.world.handToSink(delivery, wall: actor.turn.wall)
+        let sinkResponse = actor.handToSink(delivery)
         let (ends, end) = AsyncStream<Void>.makeStream()
         let outcome = Task {
             defer {

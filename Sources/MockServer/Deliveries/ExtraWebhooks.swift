@@ -1,55 +1,35 @@
 import CivilTime
 import MockCore
 
-/// Sends the copies of a webhook that a fault adds. It lives inside the world's actor.
-final class ExtraWebhooks {
-    private let clock: WallClock
-    let order = SinkOrder()
+/// Sends a webhook together with the copies that a fault adds. `SinkLine` does that for the webhooks in its loop.
+struct ExtraWebhooks {
+    let clock: WallClock
 
-    init(clock: WallClock) { self.clock = clock }
-
-    /// Sends a webhook, and the copies that its fault asks for.
-    ///
-    /// - Parameter ticket: The webhook's ticket in `order`, whose turn has come.
     func deliver(
-        _ delivery: Delivery, sinkResponse: SinkResponse?, ticket: SinkOrder.Ticket? = nil,
-        through world: isolated WorldActor
+        _ delivery: Delivery, sinkResponse: SinkResponse?, through world: isolated WorldActor
     ) async -> Delivered {
         let generation = world.turn.world.generation
-        if delivery.copies == .overlapping {
-            await order.yield(ticket, in: world)
-            if world.turn.hasDropped(delivery, since: generation) { return Delivered(outcome: .cancelled) }
-            let delivered = await overlap(delivery, sinkResponse, through: world)
-            // It has made two requests.
-            await order.yield(ticket, in: world)
-            await order.yield(ticket, in: world)
-            return delivered
-        }
+        if delivery.copies == .overlapping { return await overlap(delivery, sinkResponse, through: world) }
         if delivery.copies == .forged {
-            for secret in ["not-the-secret", nil] {
-                let forgery = delivery.setting(Delivery.secretHeader, to: secret)
-                let forged = await sendCopy(of: forgery, through: world)
-                await order.yield(ticket, in: world)
-                if secret != nil, !forged.outcome.succeeded { await order.yieldToCopiers(ticket, in: world) }
+            for secret in [Delivery.wrongSecret, nil] {
+                let forged = await sendCopy(of: delivery.setting(Delivery.secretHeader, to: secret), through: world)
                 if world.turn.hasDropped(delivery, since: generation) { return forged }
                 if forged.outcome.succeeded { break }
             }
         }
         let delivered = await world.send(delivery, sinkResponse: sinkResponse)
-        await order.yield(ticket, in: world)
         let isRepeated = delivery.copies == .repeated && delivered.outcome.succeeded
         if isRepeated, !world.turn.hasDropped(delivery, since: generation) {
             _ = await sendCopy(of: delivery, through: world)
-            await order.yield(ticket, in: world)
         }
         return delivered
     }
 
-    /// Sends two copies at once. The run succeeds if either does, because a correct handler may reject the duplicate.
+    /// Sends two copies at once.
     private func overlap(
         _ delivery: Delivery, _ sinkResponse: SinkResponse?, through world: isolated WorldActor
     ) async -> Delivered {
-        let paired = delivery.setting(Delivery.urgentHeader, to: "pair")
+        let paired = delivery.paired
         let start = clock.uptime
         let generation = world.turn.world.generation
         let twin = Task { await ExtraWebhooks.send(paired.twin.asCopy, through: world) }
@@ -59,7 +39,7 @@ final class ExtraWebhooks {
         } onCancel: {
             twin.cancel()
         }
-        let (own, copy) = first.outcome.succeeded ? (first, second) : (second, first)
+        let (own, copy) = Delivered.ownAndCopy(of: first, second)
         if !world.turn.hasDropped(delivery, since: generation) { world.report(delivery.asCopy, copy, since: start) }
         return own
     }
@@ -74,7 +54,7 @@ final class ExtraWebhooks {
     }
 
     private static func send(_ delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
-        await world.send(delivery, sinkResponse: world.turn.world.handToSink(delivery, wall: world.turn.wall))
+        await world.send(delivery, sinkResponse: world.handToSink(delivery))
     }
 }
 
@@ -85,7 +65,20 @@ extension WorldTurn {
     }
 }
 
+extension Delivered {
+    /// Assigns the responses to two overlapping copies. The run succeeds if either does, because a correct handler may
+    /// reject the duplicate.
+    static func ownAndCopy(of first: Delivered, _ second: Delivered) -> (own: Delivered, copy: Delivered) {
+        first.outcome.succeeded ? (first, second) : (second, first)
+    }
+}
+
 extension Delivery {
+    static let wrongSecret = "not-the-secret"
+
+    /// The webhook as one of two that overlap.
+    var paired: Delivery { setting(Self.urgentHeader, to: "pair") }
+
     /// - Parameter value: Nil removes the header.
     func setting(_ header: String, to value: String?) -> Delivery {
         var changed = self
@@ -94,7 +87,7 @@ extension Delivery {
         return changed
     }
 
-    fileprivate var asCopy: Delivery {
+    var asCopy: Delivery {
         var copy = self
         copy.isCopy = true
         return copy

@@ -91,6 +91,7 @@ struct HTTPDeliveryClient: Sendable {
                     request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
                     reading: Self.reading),
                 within: limit - clock.uptime)
+            if answer.header(SinkResponse.timeoutHeader) != nil { return Delivered(outcome: .timedOut) }
             // SwiftNIO does not trim trailing whitespace from header values.
             answer.headers = answer.headers.map { ($0.name, String($0.value.trimmingBlanks)) }
             guard let next = try request.following(status: answer.status, location: answer.header("Location")) else {

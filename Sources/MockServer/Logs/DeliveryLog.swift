@@ -54,10 +54,8 @@ struct DeliveryLog: WorldObserver {
     static func sendAgain(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let earlier: CompletedDelivery
         do { earlier = try row(context) } catch { return error.response }
-        let world = actor.turn.world
-        let delivery = world.again(earlier.delivery)
-        let completed = await actor.deliverNow(
-            delivery, sinkResponse: world.handToSink(delivery, wall: actor.turn.wall))
+        let delivery = actor.turn.world.again(earlier.delivery)
+        let completed = await actor.deliverNow(delivery, sinkResponse: actor.handToSink(delivery))
         guard completed.id != 0 else { return ControlError.superseded.response }
         actor.worldChanged()
         return ControlResponse.json(.object(completed.summary))

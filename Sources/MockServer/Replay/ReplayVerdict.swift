@@ -24,7 +24,8 @@ package struct ReplayVerdict: Sendable {
     package private(set) var stepsWithOtherResults: [Int] = []
 
     private let steps: [Recording.Step]
-    let isOlder: Bool
+    private let revision: Int
+    var isOlder: Bool { revision < Recording.revision }
     private let variedOrder: @Sendable () -> VariedOrder
     private let corrections: [Correction]
     private var noted: [Note] = []
@@ -34,7 +35,7 @@ package struct ReplayVerdict: Sendable {
 
     init(of recording: Recording, variedOrder: @escaping @Sendable () -> VariedOrder) {
         steps = recording.steps
-        isOlder = recording.revision < Recording.revision
+        revision = recording.revision
         self.variedOrder = variedOrder
         corrections = (Correction.all + Correction.ofPrompts(in: steps)).filter { recording.revision < $0.revision }
     }
@@ -99,14 +100,15 @@ package struct ReplayVerdict: Sendable {
         guard !action.loadsSeed else { return nil }
         let differences = BodyComparison.differences(recorded: recorded, replayed: replayed)
         for difference in differences {
-            if action.listsJobs, difference.path.dropFirst(2) == ["label"] { continue }
-            // A recording has a webhook's final response, but not the redirects that led to it.
-            if action.resendsWebhook, difference.path == ["redirect"] { continue }
+            if isNotCompared(difference, in: action) { continue }
             guard isOlder, let reason = reason(for: difference, index) else {
+                let unexplained = differences.filter {
+                    !isNotCompared($0, in: action) && self.reason(for: $0, index) == nil
+                }
                 if let request = action.requestForSinksPage {
                     let sink = SinkComparison(of: request, recorded: recorded, replayed: replayed, in: world)
                     if let sink, excuseByOrder(sink, index) { return nil }
-                } else if variedOrder().affectsResults, action.canShowOtherResults(differences, variedOrder()) {
+                } else if variedOrder().affectsResults, action.canShowOtherResults(unexplained, variedOrder()) {
                     stepsWithOtherResults.append(index + 1)
                     return nil
                 }
@@ -118,6 +120,12 @@ package struct ReplayVerdict: Sendable {
         return nil
     }
 
+    private func isNotCompared(_ difference: BodyDifference, in action: Recording.Action) -> Bool {
+        // A recording has a webhook's final response, but not the redirects that led to it.
+        action.listsJobs && difference.path.dropFirst(2) == ["label"]
+            || action.resendsWebhook && difference.path == ["redirect"]
+    }
+
     /// Notes that the world and the recording do not have the same webhook next, and returns that difference.
     mutating func unmatchedWebhook(_ difference: String) -> String {
         hasUnmatchedWebhook = true
@@ -126,7 +134,7 @@ package struct ReplayVerdict: Sendable {
 
     private mutating func excuseByOrder(_ sink: SinkComparison, _ index: Int) -> Bool {
         let order = variedOrder()
-        if sink.differsOnly(in: order) || sink.wasReadEarly(in: order) {
+        if sink.differsOnly(in: order) || sink.wasReadEarly(in: order, byLongPoll: wasWokenEarly(index)) {
             reorderedSteps.append(index + 1)
             return true
         }
@@ -134,6 +142,14 @@ package struct ReplayVerdict: Sendable {
         else { return false }
         stepsWithOtherResults.append(index + 1)
         return true
+    }
+
+    /// Up to revision 13, a long poll could end as soon as another step had sent its first webhooks.
+    private func wasWokenEarly(_ index: Int) -> Bool {
+        let step = steps[index]
+        guard revision <= 13, step.action.requestForSinksPage?.query("atLeast") != nil, let end = step.response?.order
+        else { return false }
+        return end > step.order + 1 || overlapsAnotherStep(index)
     }
 
     /// Whether another step, such as an advance, was under way when this one got its response.
@@ -195,18 +211,11 @@ package struct ReplayVerdict: Sendable {
 }
 
 extension Recording.Action {
-    /// The resources of the control API and of Scheduler0 that show or count the results of runs.
-    private static let resourcesWithResults: Set<Substring> = [
-        "accounts", "clock", "cluster", "deliveries", "executions", "executions-summary", "executions-totals", "faults",
-        "healthcheck", "jobs", "schedule", "snapshots",
-    ]
-
     fileprivate func canShowOtherResults(_ differences: [BodyDifference], _ order: VariedOrder) -> Bool {
         guard case .request(_, let call) = self else {
             return differences.allSatisfy { $0.dependsOnResults(in: order) }
         }
-        let resource = call.path.trimmingPrefix("/api/v1").split(separator: "/").first
-        return resource.map(Self.resourcesWithResults.contains) == true
+        return ResultFields(of: call, allowsRetries: order.allowsRetries)?.explain(differences) == true
     }
 
     fileprivate var requestForSinksPage: HTTPRequest? {

@@ -41,7 +41,6 @@ struct Replayer {
         defer { actor.moves.timesOutWorkers = true }
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
-            if let alias = step.action.worldNameAtSink { actor.noteAlias(alias) }
             events.append((step.order, index, nil))
             if let response = step.response { events.append((response.order, index, response)) }
         }
@@ -79,7 +78,7 @@ struct Replayer {
         case .variant(let id): world.sweep.beginRun(try? Variant(id: id, .builtIn), in: actor.turn)
         case .webhook(let id, _, let body):
             if !actor.turn.world.isClockFrozen { tick(actor) }
-            await wait(actor) { client.body(ofWaiting: id) != nil && !actor.sinkOrder.isMoving }
+            await wait(actor) { client.body(ofWaiting: id) != nil }
             guard let sent = client.body(ofWaiting: id) else {
                 return verdict.unmatchedWebhook("the webhook was not sent")
             }
@@ -87,8 +86,8 @@ struct Replayer {
             return verdict.compare(index, recorded: body, replayed: sent, in: actor.turn.world)
         case .request(let target, var call):
             if verdict.isOlder { call.recordedResponse = step.response?.body }
-            // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
-            await wait(actor) { actor.openDeliveryCount <= client.waitingCount && !actor.sinkOrder.isMoving }
+            // Every webhook that has a task must have reached the client, as it had in the live world.
+            await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
             let begun = client.requestsBegun
             let pending = PendingRequest()
             let task = Task { [router, world, call] in
@@ -145,7 +144,7 @@ struct Replayer {
         switch target {
         case .api: return await router.callAPI(call, world: .default)
         case .sink:
-            let sink = PercentEncoding.decoded(call.path.split(separator: "/").last ?? "")
+            let sink = PercentEncoding.decoded(URLParts(requestTarget: call.path).sinkName ?? "")
             return await world.actor.receive(call, atSink: sink).response
         case .control:
             do throws(ControlError) {
@@ -161,7 +160,9 @@ struct Replayer {
     private func wait(_ actor: isolated WorldActor, until condition: () -> Bool) async {
         var idle = 0
         var time = actor.turn.now
-        while !condition(), idle < 5_000 {
+        while idle < 5_000 {
+            actor.serveSinks()
+            if condition() { return }
             idle = time == actor.turn.now ? idle + 1 : 0
             time = actor.turn.now
             if idle < 20 { await Task.yield() } else { try? await Task.sleep(for: .milliseconds(1)) }
@@ -169,13 +170,19 @@ struct Replayer {
     }
 }
 
-extension Recording.Action {
-    /// The name under which a request to a sink has reached the world. A recording has no other trace of an alias.
-    fileprivate var worldNameAtSink: String? {
-        guard case .request(.sink, let call) = self, call.path.hasPrefix("/worlds/") else { return nil }
-        return call.path.split(separator: "/").dropFirst().first.map(String.init)
+extension Recording {
+    /// Says whether a world's name in the URL of a webhook for a sink was an alias of the recorded world. A recording
+    /// has no aliases, but each webhook that has left the world is one of its steps.
+    var isAlias: @Sendable (String, Delivery.ID) -> Bool {
+        var outside: [Delivery.ID: Set<String>] = [:]
+        for case .webhook(let id, let url, _) in steps.map(\.action) where URLParts(url).isSinkPath {
+            outside[id, default: []].insert(URLParts(url).worldName)
+        }
+        return { [outside] name, id in outside[id]?.contains(name) != true }
     }
+}
 
+extension Recording.Action {
     var title: String {
         switch self {
         case .request(let target, let call): "\(call.method) \(target == .control ? "/__admin" : "")\(call.path)"

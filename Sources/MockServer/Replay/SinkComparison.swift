@@ -40,8 +40,10 @@ struct SinkComparison {
     }
 
     /// Whether the page was read while webhooks were arriving, and the sink has got each one that is on it.
-    func wasReadEarly(in order: VariedOrder) -> Bool {
-        order.hasRace(at: replayed.plainText("name")[...]) && hasRecordedWebhooks { _ in false }
+    func wasReadEarly(in order: VariedOrder, byLongPoll: Bool) -> Bool {
+        let isShorter = recorded["total"]?.intValue ?? 0 < replayed["total"]?.intValue ?? 0
+        let hasRace = order.hasRace(at: replayed.plainText("name")[...]) || byLongPoll && isShorter
+        return hasRace && hasRecordedWebhooks { _ in false }
     }
 
     /// Whether the sink has got each recorded webhook, apart from what the results of earlier attempts decide.

@@ -165,7 +165,11 @@ struct Router: Sendable {
         guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
         let received = await world.actor.receive(call, atSink: sink)
         var response = received.response
-        if received.takesRealTime { response.delay = received.delay }
+        if received.takesRealTime {
+            response.delay = received.delay
+        } else if received.isTimeout {
+            response.headers.append((SinkResponse.timeoutHeader, "true"))
+        }
         return response
     }
 

@@ -102,7 +102,7 @@ enum TestControl {
     }
 
     static func end(_ context: ServerCall) async -> HTTPResponse {
-        let name = context.worlds.resolve(context.name)
+        let name = context.worlds.aliases.resolve(context.name)
         let keepsWorld = context.call.parameters.flag("keep")
         guard keepsWorld || name != .default else { return AdminProblem.defaultWorld.response }
         guard let world = context.worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }

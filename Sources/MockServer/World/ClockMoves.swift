@@ -103,7 +103,10 @@ final class ClockMoves {
             switch step {
             case .more: await Task.yield()
             case .pause(let pause): try? await Task.sleep(for: pause.duration)
-            case .deliveries: await awaitDeliveries(ticket)
+            case .deliveries:
+                // Doing this here keeps it off the threads of connections, whose requests would otherwise do it.
+                actor.serveSinks()
+                if world.standsForDeliveries { await awaitDeliveries(ticket) } else { await Task.yield() }
             case .workers: await awaitWorkers(ticket, in: actor)
             case .finished(let response): return response
             }

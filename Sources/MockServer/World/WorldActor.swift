@@ -13,39 +13,37 @@ actor WorldActor {
     /// If this is false, as in a replay, time moves only through ``setWall(_:)`` and no alarm rings.
     private let followsClock: Bool
     private let client: any DeliveryClient
+    /// Whether a world's name in a webhook's URL leads to this world.
+    private let isAlias: @Sendable (String, Delivery.ID) -> Bool
     private var hooks: WorldHooks
 
     private var wall: Instant
     private let polls = LongPolls()
     let moves: ClockMoves
-    private let extraWebhooks: ExtraWebhooks
-    private let earlyWebhooks = EarlyWebhooks()
-    private var deliveries = DeliveryQueue()
+    private let webhooks: ScheduledWebhooks
     private var alarm = Alarm()
-    private var numbers: DeliveryNumbers
     private let chosenLane = Mutex<LongWork?>(nil)
 
     init(
         _ world: sending World, wall: Instant, clock: WallClock, followsClock: Bool, client: any DeliveryClient,
-        middleware: any WorldMiddleware, observers: [any WorldObserver], lastDeliveryID: Int64
+        middleware: any WorldMiddleware, observers: [any WorldObserver], lastDeliveryID: Int64,
+        isAlias: @escaping @Sendable (String, Delivery.ID) -> Bool
     ) {
-        numbers = DeliveryNumbers(after: lastDeliveryID)
         self.world = world
         moves = ClockMoves(of: world)
         self.wall = wall
         self.clock = clock
         self.followsClock = followsClock
         self.client = client
-        extraWebhooks = ExtraWebhooks(clock: clock)
+        self.isAlias = isAlias
+        webhooks = ScheduledWebhooks(clock: clock, lastDeliveryID: lastDeliveryID)
         hooks = WorldHooks(middleware: middleware, observers: observers)
     }
 
     /// After changing the world through this, call ``worldChanged()``.
-    var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
+    var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: webhooks.numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
-    /// The deliveries that are under way, apart from those that wait for webhooks to sinks.
-    var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns - sinkOrder.blockedCount }
-    var sinkOrder: SinkOrder { extraWebhooks.order }
+    var openDeliveryCount: Int { webhooks.openCount }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
     var isStopped: Bool { moves.stopResponse != nil }
@@ -61,7 +59,7 @@ actor WorldActor {
         } afterTimeout: {
             world.giveUp(request.call, after: $0, wall: wall)
         }
-        let response = await earlyWebhooks.send(before: handled, through: self)
+        let response = await webhooks.early.send(before: handled, through: self)
         return hooks.finish(input, response, in: turn)
     }
 
@@ -75,7 +73,7 @@ actor WorldActor {
         let closesGate = properties.effect == .resets ? gate.callsInProgress > 0 : call.body.flag("waitForWorkers")
         if closesGate { gate.callsInProgress += 1 }
         defer { if closesGate { gate.callsInProgress -= 1 } }
-        readClock()
+        beginTurn()
         guard properties.isObserved else { return await handler(self) }
         let input = begin(.control(call, properties))
         let handled = await handler(self)
@@ -105,7 +103,7 @@ actor WorldActor {
         if case .wait(let wait) = result {
             let generation = world.generation
             result = await polls.wait(wait, clock: clock) { isOver in
-                readClock()
+                beginTurn()
                 // A write that waited for a locked database is not retried in a world that has been replaced.
                 if wait.retry != nil, world.generation != generation { return .wait(wait) }
                 let retried = attempt()
@@ -123,7 +121,7 @@ actor WorldActor {
     }
 
     private func begin(_ kind: WorldInput.Kind) -> WorldInput {
-        if case .webhook = kind {} else { readClock() }
+        if case .webhook = kind {} else { beginTurn() }
         world.noteAddress(host: kind.recordedHost)
         return hooks.begin(kind, in: turn)
     }
@@ -172,7 +170,13 @@ actor WorldActor {
     /// The wall clock as the core sees it never goes back.
     func setWall(_ instant: Instant) { wall = max(wall, instant) }
 
-    func readClock() { if followsClock { setWall(clock.now) } }
+    private func readClock() { if followsClock { setWall(clock.now) } }
+
+    /// Call this before anything reads the world on behalf of a request, so that none finds a sink half served.
+    func beginTurn() {
+        readClock()
+        serveSinks()
+    }
 
     private func setAlarm(atLeast shortest: Span) {
         alarm.set(to: world.nextWakeUp, now: clock.now, atLeast: shortest) { await self.ring() }
@@ -197,20 +201,37 @@ actor WorldActor {
     func deliverNow(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> CompletedDelivery {
         let generation = world.generation
         let start = clock.uptime
-        let number = numbers.next()
+        let number = webhooks.numbers.next()
         let delivery = prepared(delivery)
-        let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
+        let delivered = await ExtraWebhooks(clock: clock).deliver(delivery, sinkResponse: sinkResponse, through: self)
         guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
-        numbers.close(number)
+        webhooks.numbers.close(number)
         return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
     }
 
-    func noteAlias(_ name: String) { sinkOrder.aliases.insert(name) }
+    func ownSink(of delivery: Delivery) -> OwnSink? { world.ownSink(of: delivery) { isAlias($0, delivery.id) } }
+
+    /// Passes a webhook directly to a sink of this world. Returns nil if it has a fault or must be sent over HTTP.
+    func handToSink(_ delivery: Delivery) -> SinkResponse? {
+        guard delivery.fault == nil, let sink = ownSink(of: delivery), sink.isPlain || world.callsSinksDirectly else {
+            return nil
+        }
+        var delivery = delivery
+        delivery.headers = delivery.headers.addingLogin(of: delivery.url)
+        return world.hand(delivery, to: sink, wall: wall)
+    }
+
+    /// Under a frozen clock, delivers and logs the webhooks that are due for the world's own sinks.
+    func serveSinks() { if webhooks.serveSinks(in: self) { worldChanged() } }
 
     /// Sends one webhook to its receiver, without extra copies and without logging it.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
-        // Under a frozen clock a sink is deterministic, so its response need not be recorded.
+        // Under a frozen clock a sink is deterministic, so its webhooks need not be recorded.
+        let sinkResponse = sinkResponse ?? (world.callsSinksDirectly ? handToSink(delivery) : nil)
         if let sinkResponse, !sinkResponse.takesRealTime { return Delivered(withoutWaiting: sinkResponse) }
+        if let end = delivery.fault?.end, world.callsSinksDirectly, ownSink(of: delivery) != nil {
+            return Delivered(end)
+        }
         let input = begin(.webhook(delivery))
         moves.gate.webhooksInProgress += 1
         defer { moves.gate.webhooksInProgress -= 1 }
@@ -225,55 +246,11 @@ actor WorldActor {
     func report(_ delivery: Delivery, _ delivered: Delivered, since start: Duration, number: Int64? = nil)
         -> CompletedDelivery
     {
-        let id = number ?? numbers.next()
-        numbers.close(id)
+        let id = number ?? webhooks.numbers.next()
+        webhooks.numbers.close(id)
         let completed = CompletedDelivery(id: id, delivery: delivery, delivered: delivered, took: clock.uptime - start)
         for each in hooks.observers { each.didComplete(completed, in: turn.observed) }
         return completed
-    }
-
-    /// Starts what the world has launched, as far as the limits allow. Each outcome goes back as soon as it is in, so a
-    /// slow receiver does not hold up the others. (With a frozen clock the world itself puts them in order.)
-    private func startDeliveries() {
-        if deliveries.generation != world.generation {
-            deliveries.generation = world.generation
-            deliveries.drop { !world.awaits($0) }
-            earlyWebhooks.reload(from: world)
-            numbers.drop { !world.awaits($0) }
-        }
-        let launched = world.takeDeliveries().filter { !earlyWebhooks.settleIfLogged($0, in: self) }
-        numbers.launch(launched)
-        deliveries.append(launched)
-        while !isStopped, let next = deliveries.popStartable() {
-            let delivery = prepared(next)
-            let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
-            let ticket = sinkOrder.ticket(for: delivery, sinkResponse, in: world)
-            let task = Task {
-                await sinkOrder.enter(ticket, in: self)
-                defer { sinkOrder.leave(ticket) }
-                let start = clock.uptime
-                if Task.isCancelled { return settle(delivery, .init(outcome: .cancelled), since: start) }
-                if let early = earlyWebhooks.takeUnlogged(for: delivery) {
-                    return settle(early.row, await early.outcome.value, since: start)
-                }
-                let delivered = await extraWebhooks.deliver(
-                    delivery, sinkResponse: sinkResponse, ticket: ticket, through: self)
-                settle(delivery, delivered, since: start)
-            }
-            deliveries.started(delivery, task)
-        }
-    }
-
-    private func settle(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) {
-        deliveries.deliveryCompleted(delivery)
-        let number = numbers.finish(delivery.id)
-        // A cancelled delivery gets no outcome, so it stays in the database and is sent again at the next start.
-        guard !isStopped else { return }
-        // A delivery from before a reset must not appear in the new log.
-        guard world.awaits(delivery.id) else { return startDeliveries() }
-        report(delivery, delivered, since: start, number: number)
-        world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: wall)
-        worldChanged()
     }
 
     // MARK: After a call
@@ -287,7 +264,7 @@ actor WorldActor {
 
     /// Runs after reads too, because time may have moved and jobs may have run.
     private func worldRead() {
-        startDeliveries()
+        webhooks.start(in: self)
         if followsClock, !isStopped, world.nextWakeUp != alarm.due {
             setAlarm(atLeast: .zero)
             // The request may have run the work that the old alarm was set for, so long polls must check again.
@@ -309,11 +286,12 @@ actor WorldActor {
 
     /// Ends all waiting: long polls return at once, moves of the clock get `response`, and deliveries are cancelled.
     func stop(with response: HTTPResponse, isDeleted: Bool) {
+        serveSinks()
         hooks.willStop(isDeleted: isDeleted, in: turn)
         logFailures()
         moves.stop(with: response)
         polls.stop()
         alarm.cancel()
-        deliveries.cancel()
+        webhooks.cancel()
     }
 }

@@ -61,9 +61,13 @@ final class ServedWorld: Sendable {
         }
         let client: any DeliveryClient = instruments.replay == nil ? overHTTP : replay ?? ReplayClient(of: nil)
         if let replay { observers.append(replay) }
+        let isAlias: @Sendable (String, Delivery.ID) -> Bool = { [aliases = recipe.aliases] text, _ in
+            WorldName(text).map(aliases.resolve) == name
+        }
         actor = WorldActor(
             world, wall: began, clock: recipe.clock, followsClock: instruments.replay == nil, client: client,
-            middleware: sweep, observers: observers, lastDeliveryID: replayed?.lastDeliveryID ?? 0)
+            middleware: sweep, observers: observers, lastDeliveryID: replayed?.lastDeliveryID ?? 0,
+            isAlias: replayed?.isAlias ?? isAlias)
     }
 
     /// Reports and logs a request whose response is ready. This rarely needs a turn of the actor.
@@ -92,7 +96,7 @@ final class ServedWorld: Sendable {
     private static func run<Value: Sendable>(
         _ body: @Sendable (WorldTurn) throws -> Value, in actor: isolated WorldActor
     ) rethrows -> Value {
-        actor.readClock()
+        actor.beginTurn()
         defer { actor.logFailures() }
         return try body(actor.turn)
     }

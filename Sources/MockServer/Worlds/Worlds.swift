@@ -21,6 +21,7 @@ final class Worlds: Sendable {
         /// The budget that the logs of all worlds share.
         let logBudget: LogBudget
         let seededStore = SeededStore()
+        let aliases = WorldAliases()
         var instruments = Instruments()
         var certificate: ServerCertificate?
     }
@@ -44,8 +45,6 @@ final class Worlds: Sendable {
 
     private struct Registry {
         var places: [WorldName: Place] = [:]
-        /// Maps each alias to the name of the world that it stands for.
-        var aliases: [WorldName: WorldName] = [:]
         var isStopped = false
         /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
         var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
@@ -69,24 +68,17 @@ final class Worlds: Sendable {
     }
 
     var certificate: ServerCertificate? { recipe.certificate }
+    var aliases: WorldAliases { recipe.aliases }
 
     /// The world of that name, if there is one.
-    func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[$0.aliases[name] ?? name] }?.world }
+    func find(_ name: WorldName) -> ServedWorld? {
+        let name = aliases.resolve(name)
+        return registry.withLock { $0.places[name] }?.world
+    }
 
     /// The prefix of a world's Flask-APScheduler API, or the one that it would get if there is no such world yet.
     func flaskPrefix(of name: WorldName) -> String {
         find(name)?.flaskPrefix.current ?? recipe.options.initialFlaskPrefix
-    }
-
-    /// The name that an alias leads to. Any other name is returned as it is.
-    func resolve(_ name: WorldName) -> WorldName { registry.withLock { $0.aliases[name] ?? name } }
-
-    /// Until `world` is dropped, `alias` leads to it. With nil, `alias` names its own world again.
-    func setAlias(_ alias: WorldName, of world: WorldName?) {
-        registry.withLock { registry in
-            let target = world.map { [aliases = registry.aliases] in aliases[$0] ?? $0 }
-            registry.aliases[alias] = target
-        }
     }
 
     /// Returns the world of that name, and creates it if it does not exist yet.
@@ -150,7 +142,7 @@ final class Worlds: Sendable {
 
     /// Deletes a world, and returns whether it did. The default world cannot be deleted.
     func drop(_ name: WorldName) async -> Bool {
-        if name != .default { registry.withLock { $0.aliases = $0.aliases.filter { $0.value != name } } }
+        if name != .default { aliases.removeAll(of: name) }
         guard name != .default, let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
             let world = try? await place.finished()
         else { return false }

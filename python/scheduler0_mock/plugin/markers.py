@@ -36,13 +36,22 @@ def _declared(node: Any) -> list[pytest.Mark]:
 
 def _of_own_parameters(item: Any) -> list[pytest.Mark]:
     """The markers from the function's own `parametrize`. pytest mixes them with those of a fixture's or a class's."""
-    own = _tables(item.own_markers)
-    if not any(isinstance(rows, Iterator) for _, rows in own):
-        return _of_selected_rows(item, own)
-    # pytest has used the iterator up, so its markers are those that no other table has.
     fixtures = [([name], each.params or []) for name, chain in fixture_definitions(item).items() for each in chain]
-    others = [id(each) for each in _of_selected_rows(item, fixtures + _tables(item.parent.iter_markers()))]
-    return [each for each in item.callspec.marks if id(each) not in others]
+    unexplained = list(item.callspec.marks)
+    for table in fixtures + _tables(item.parent.iter_markers()):
+        for marker in _markers(_selected_rows(item, *table)):
+            position = next((index for index, each in enumerate(unexplained) if each is marker), None)
+            if position is not None:
+                del unexplained[position]
+    markers = []
+    for names, rows in _tables(item.own_markers):
+        if isinstance(rows, Iterator):  # pytest has used it up, so its markers are those that no other table has.
+            return unexplained
+        # No row has the test's values if a plugin has replaced them, as pytest-lazy-fixture does.
+        of_any_row = [id(each) for each in _markers(rows)]
+        selected = _selected_rows(item, names, rows)
+        markers += _markers(selected) if selected else [each for each in unexplained if id(each) in of_any_row]
+    return markers
 
 
 def _tables(markers: Iterable[pytest.Mark]) -> list[tuple[Any, Any]]:
@@ -54,14 +63,21 @@ def _tables(markers: Iterable[pytest.Mark]) -> list[tuple[Any, Any]]:
     return [table(*each.args, **each.kwargs) for each in markers if each.name == "parametrize"]
 
 
-def _of_selected_rows(item: Any, tables: list[tuple[Any, Any]]) -> list[pytest.Mark]:
-    values = item.callspec.params
-    markers = []
-    for names, rows in tables:
-        for row in rows:
-            if isinstance(row, _PARAM) and all(values.get(name) is each for name, each in zip(names, row.values)):
-                markers += _unpacked(list(row.marks))
-    return markers
+def _selected_rows(item: Any, names: Any, rows: Any) -> list[Any]:
+    def has_values(values: Any) -> bool:
+        is_row = isinstance(values, (tuple, list))
+        return is_row and all(item.callspec.params.get(name) is each for name, each in zip(names, values))
+
+    def is_selected(row: Any) -> bool:
+        if isinstance(row, _PARAM):
+            return has_values(row.values)
+        return len(names) == 1 and has_values([row]) or has_values(row)
+
+    return [row for row in rows if is_selected(row)]
+
+
+def _markers(rows: Iterable[Any]) -> list[pytest.Mark]:
+    return [marker for row in rows if isinstance(row, _PARAM) for marker in _unpacked(list(row.marks))]
 
 
 def _of_class(owner: type) -> list[pytest.Mark]:

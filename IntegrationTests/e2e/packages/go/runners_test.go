@@ -2,6 +2,7 @@
 package runners
 
 import (
+	"flag"
 	"fmt"
 	"net/http"
 	"os"
@@ -89,4 +90,9 @@ func TestUnusedInParallel(t *testing.T) {
 		t.Log("the last line before the note")
 		close(spoken)
 	})
+}
+
+func TestNewFlags(t *testing.T) {
+	flag.CommandLine = flag.NewFlagSet("app", flag.ContinueOnError)
+	scheduler0mock.New(t).Fault("stall", scheduler0mock.Fault{})
 }

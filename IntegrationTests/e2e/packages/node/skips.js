@@ -47,4 +47,12 @@ describe("a world from a hook", () => {
   beforeEach(async () => void (world = await newWorld()));
   afterEach(() => world.close());
   test("skips", (t) => skip(t, world));
+  test("passes", () => {});
+});
+
+describe("a world that a hook creates once", () => {
+  let world;
+  beforeEach(async () => void (world ??= await newWorld()));
+  test("skips", (t) => t.skip());
+  test("passes", () => world.fault("garbage"));
 });

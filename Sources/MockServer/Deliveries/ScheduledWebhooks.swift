@@ -1,0 +1,99 @@
+import CivilTime
+import MockCore
+
+/// Starts the webhooks of a world's scheduled runs, and passes their outcomes back. It lives inside the world's actor.
+final class ScheduledWebhooks {
+    var numbers: DeliveryNumbers
+    let early = EarlyWebhooks()
+
+    private let clock: WallClock
+    private let sinks: SinkLine
+    private var queue = DeliveryQueue()
+    /// Whether something is about to serve the sinks, or is doing so.
+    private var willServeSinks = false
+
+    init(clock: WallClock, lastDeliveryID: Int64) {
+        self.clock = clock
+        sinks = SinkLine(clock: clock)
+        numbers = DeliveryNumbers(after: lastDeliveryID)
+    }
+
+    /// The deliveries that have a task.
+    var openCount: Int { queue.taskCount + early.waitingRuns + (sinks.awaitsRecordedStep ? 1 : 0) }
+
+    /// Starts what the world has launched, as far as the limits allow. Each outcome goes back as soon as it is in, so a
+    /// slow receiver does not hold up the others. (With a frozen clock the world itself puts them in order.)
+    func start(in actor: isolated WorldActor) {
+        let world = actor.turn.world
+        if queue.generation != world.generation {
+            queue.generation = world.generation
+            queue.drop { !world.awaits($0) }
+            early.reload(from: world)
+            numbers.drop { !world.awaits($0) }
+        }
+        let launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
+        numbers.launch(launched)
+        queue.append(launched)
+        while !actor.isStopped, let next = queue.popStartable() {
+            let delivery = actor.prepared(next)
+            let sink = early.replaces(delivery) ? nil : actor.ownSink(of: delivery)
+            if let sink, sinks.add(delivery, for: sink, in: actor) {
+                queue.started(delivery, nil)
+                // The request that has launched it must be finished first, because what follows it reads the world.
+                if !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
+            } else {
+                queue.started(delivery, send(delivery, sink == nil ? nil : actor.handToSink(delivery), in: actor))
+            }
+        }
+    }
+
+    /// Delivers and logs the webhooks that are due for the world's own sinks, and returns whether there were any.
+    func serveSinks(in actor: isolated WorldActor) -> Bool {
+        defer { willServeSinks = false }
+        guard sinks.hasWork else { return false }
+        sinks.serve(in: actor) { delivery, delivered, start in
+            settle(delivery, delivered, since: start, in: actor)
+            self.start(in: actor)
+        }
+        return true
+    }
+
+    func cancel() { queue.cancel() }
+
+    private static func serveSinksSoon(of actor: WorldActor) {
+        Task(executorPreference: LongWork.threads) { await actor.serveSinks() }
+    }
+
+    private func send(_ delivery: Delivery, _ sinkResponse: SinkResponse?, in actor: isolated WorldActor)
+        -> Task<Void, Never>
+    {
+        Task {
+            // An application's handler may read a sink.
+            actor.serveSinks()
+            let start = clock.uptime
+            var row = delivery
+            var delivered = Delivered(outcome: .cancelled)
+            if !Task.isCancelled, let sent = early.takeUnlogged(for: delivery) {
+                (row, delivered) = (sent.row, await sent.outcome.value)
+            } else if !Task.isCancelled {
+                delivered = await ExtraWebhooks(clock: clock).deliver(
+                    delivery, sinkResponse: sinkResponse, through: actor)
+            }
+            settle(row, delivered, since: start, in: actor)
+            if !actor.isStopped { actor.worldChanged() }
+        }
+    }
+
+    private func settle(
+        _ delivery: Delivery, _ delivered: Delivered, since start: Duration, in actor: isolated WorldActor
+    ) {
+        queue.deliveryCompleted(delivery)
+        let number = numbers.finish(delivery.id)
+        let world = actor.turn.world
+        // A cancelled delivery gets no outcome, so it stays in the database and is sent again at the next start.
+        // A delivery from before a reset must not appear in the new log.
+        guard !actor.isStopped, world.awaits(delivery.id) else { return }
+        actor.report(delivery, delivered, since: start, number: number)
+        world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: actor.turn.wall)
+    }
+}
