@@ -122,18 +122,13 @@ func (w *World) Fault(name string, fault Fault) {
 }
 
 func faultBody(fault Fault) any {
-	body := struct {
+	return struct {
 		Fault
-		Delay string `json:"delay,omitempty"`
-		For   string `json:"for,omitempty"`
-	}{Fault: fault}
-	if fault.Delay != 0 {
-		body.Delay = duration(fault.Delay)
-	}
-	if fault.For != 0 {
-		body.For = duration(fault.For)
-	}
-	return body
+		Delay  any `json:"delay,omitempty"`
+		For    any `json:"for,omitempty"`
+		Jitter any `json:"jitter,omitempty"`
+		By     any `json:"by,omitempty"`
+	}{fault, nilIfZero(fault.Delay), nilIfZero(fault.For), nilIfZero(fault.Jitter), nilIfZero(fault.By)}
 }
 
 // EndFaults switches all faults off.
@@ -189,3 +184,10 @@ func (s Sink) Respond(statuses ...int) {
 }
 
 func duration(d time.Duration) string { return fmt.Sprintf("%dms", d.Milliseconds()) }
+
+func nilIfZero(d time.Duration) any {
+	if d == 0 {
+		return nil
+	}
+	return duration(d)
+}

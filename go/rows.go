@@ -82,7 +82,7 @@ type Received struct {
 	Headers            map[string]string
 }
 
-// Fault has the common parameters of faults, which docs/faults.md explains. Use World.Call for the others.
+// Fault has the parameters of all faults, which docs/faults.md explains. A zero value leaves its parameter out.
 type Fault struct {
 	Status int `json:"status,omitempty"`
 	// RetryAfter is in seconds.
@@ -95,13 +95,32 @@ type Fault struct {
 	Where      *Where        `json:"where,omitempty"`
 	// Documented gives the fault "status" the body that openapi.json shows for the operation.
 	Documented bool `json:"documented,omitempty"`
+	// Body is sent as it is, so it may be JSON or HTML.
+	Body    string        `json:"body,omitempty"`
+	Headers *Headers      `json:"headers,omitempty"`
+	Jitter  time.Duration `json:"-"`
+	By      time.Duration `json:"-"`
+	Bytes   int           `json:"bytes,omitempty"`
+	Leader  string        `json:"leader,omitempty"`
+	Output  string        `json:"output,omitempty"`
+	Count   int           `json:"count,omitempty"`
+	Models  int           `json:"models,omitempty"`
+	Chance  float64       `json:"chance,omitempty"`
+	// Fault is the name in the catalogue, for a fault that is switched on under a name of your own.
+	Fault string `json:"fault,omitempty"`
 }
 
-// Where limits a fault to some requests or runs.
+// Headers are those of the fault "status", as in &Headers{"Content-Type": "text/html"}.
+// Fault has a pointer to them, so that it can be compared with ==.
+type Headers map[string]string
+
+// Where limits a fault to some requests, runs or tasks.
 type Where struct {
 	Method    string `json:"method,omitempty"`
 	Path      string `json:"path,omitempty"`
 	Operation string `json:"operation,omitempty"`
 	Job       int64  `json:"job,omitempty"`
 	Executor  int64  `json:"executor,omitempty"`
+	// Task is a task's service, such as "create_job".
+	Task string `json:"task,omitempty"`
 }

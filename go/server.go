@@ -22,7 +22,7 @@ const (
 )
 
 // A server before 0.11.0 would only warn of these.
-var newerVariables = []string{hostsVariable}
+var newerVariables = []string{hostsVariable, "SCHEDULER0_MOCK_FAULTS"}
 
 type server struct {
 	URL    string

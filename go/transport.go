@@ -20,7 +20,7 @@ var client = &http.Client{Transport: &http.Transport{
 	TLSClientConfig:   &tls.Config{Time: func() time.Time { return processStart }},
 }}
 
-// Call sends any request of the control API, such as Call("PUT", "tasks", map[string]any{"mode": "manual"}, nil).
+// Call sends any request of the control API, such as Call("PUT", "snapshots/ready", nil, nil).
 // A body is sent as JSON, or unchanged if it is a []byte. The response is decoded into result, unless that is nil.
 func (w *World) Call(method, path string, body, result any) {
 	w.t.Helper()

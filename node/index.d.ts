@@ -120,8 +120,23 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   deliveries(
     filters?: LogFilters & { job?: JobId; executor?: number; outcome?: "success" | "failed" },
   ): Promise<Delivery[]>;
+  /** One request with the headers and bodies of both messages, by its row or its ID. */
+  request(row: number | { id: number }): Promise<Request & { request: Message; answer: Message }>;
+  /** The same for a webhook. `answer` is null if the receiver did not respond. */
+  delivery(row: number | { id: number }): Promise<Delivery & { request: Message; answer: Message | null }>;
   /** A built-in webhook receiver. The default seed's executor 456 calls `"quickstart"`. */
   sink(name: string): Sink;
+
+  /** Sets how async tasks progress. With "after", each of the states 0 and 1 lasts `delay` on the world's clock. */
+  tasks(mode: "immediate" | "manual" | "after", delay?: string | number): Promise<void>;
+  /** Sets the state of a task: 1 (in progress), 2 (succeeded) or 3 (failed). Only state 3 takes an output. */
+  moveTask(requestId: string, state: 1 | 2 | 3, output?: string): Promise<void>;
+  /** Scripts an executor's next attempts, which then send no webhook. Later ones end as `then`, by default "success". */
+  outcomes(executor: number, results: (Result | Outcome)[], then?: Result): Promise<void>;
+  /** Sends the executor's webhooks again. */
+  endOutcomes(executor: number): Promise<void>;
+  /** Replaces the stubs of the AI endpoints. The first match wins, and the grammar answers other prompts. */
+  prompts(...stubs: Prompt[]): Promise<void>;
 
   /** Sets what a function of Flask-APScheduler jobs does, such as `"tasks:tea"`. */
   function(name: string, behaviour?: FunctionBehaviour): Promise<void>;
@@ -157,7 +172,7 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   /** Returns the world to how it began, with its seed, clock, settings and faults. `deliverTo` stays in effect. */
   reset(): Promise<void>;
 
-  /** Sends any request of the control API, such as `call("PUT", "tasks", { mode: "manual" })`. */
+  /** Sends any request of the control API, such as `call("PUT", "snapshots/ready")`. */
   call<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;
   /** Calls the Scheduler0 API with the seed's credential and returns `data`. A sweep injects no faults here. */
   api<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;
@@ -245,6 +260,37 @@ export interface Delivery {
   fault: string | null;
 }
 
+/** One half of an exchange, with secrets masked. */
+export interface Message {
+  /** The names are in lower case. */
+  headers: Record<string, string>;
+  /** Parsed JSON, any other body as text, or null for none. */
+  body: unknown;
+  /** The body as text, if it has a number that parsing may change. */
+  text?: string;
+}
+
+/** How an attempt of a run ends. "live" sends the webhook. */
+export type Result = "success" | "failure" | "timeout" | "live";
+
+export interface Outcome {
+  result: Result;
+  /** The number of attempts that end like this; by default one. */
+  times?: number;
+  /** How long a success or a failure takes on the world's clock: `"90s"` or milliseconds. */
+  delay?: string | number;
+}
+
+/** A stub of the AI endpoints. It has either `jobs` or a `decision`. */
+export interface Prompt {
+  /** The text to match, in which `*` is a wildcard. */
+  prompt: string;
+  /** Job configurations, such as `{ cronExpression: "0 9 * * 1" }`. Other fields get defaults. */
+  jobs?: Record<string, unknown>[];
+  decision?: "clarify" | "reject";
+  message?: string;
+}
+
 export interface FunctionBehaviour {
   /** By default "success". A "missing" function cannot be imported. */
   result?: "success" | "raises" | "missing";
@@ -281,16 +327,31 @@ export interface Sink {
   respond(...statuses: number[]): Promise<void>;
 }
 
-/** docs/faults.md explains these, and has the parameters of single faults. */
+/** The parameters of all faults, which docs/faults.md explains. A duration is a string, such as `"500ms"`. */
 export interface Fault {
+  /** The name in the catalogue, for a fault that is switched on under a name of your own. */
+  fault?: string;
   status?: number;
+  /** A string is sent as it is, and any other value as JSON. */
+  body?: unknown;
+  headers?: Record<string, string>;
+  documented?: boolean;
+  /** Whole seconds. */
+  retryAfter?: number;
   delay?: string;
+  jitter?: string;
+  by?: string;
+  bytes?: number;
+  leader?: string;
+  output?: string;
+  count?: number;
+  models?: number;
   times?: number;
   after?: number;
   every?: number;
   chance?: number;
   for?: string;
-  where?: { method?: string; path?: string; operation?: string; job?: JobId; executor?: number };
+  where?: { method?: string; path?: string; operation?: string; job?: JobId; executor?: number; task?: string };
   [parameter: string]: unknown;
 }
 

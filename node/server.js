@@ -14,7 +14,7 @@ const START_LIMIT_MS = 15_000;
 const NEEDED_MINOR = 3;
 const HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS";
 // A server before 0.11.0 would only warn of these.
-const NEWER_VARIABLES = [HOSTS_VARIABLE];
+const NEWER_VARIABLES = [HOSTS_VARIABLE, "SCHEDULER0_MOCK_FAULTS"];
 
 /** @typedef {{ url: string, headers: Record<string, string>, isOurs: boolean }} Server */
 

@@ -100,6 +100,38 @@ class World {
     return this.#list("deliveries", "deliveries", filters);
   }
 
+  request(row) {
+    return this.call("GET", `requests/${encodeURIComponent(row?.id ?? row)}`);
+  }
+
+  delivery(row) {
+    return this.call("GET", `deliveries/${encodeURIComponent(row?.id ?? row)}`);
+  }
+
+  async tasks(mode, delay) {
+    await this.call("PUT", "tasks", { mode, delay: duration(delay) });
+  }
+
+  async moveTask(requestId, state, output) {
+    await this.call("POST", `tasks/${encodeURIComponent(requestId)}`, { state, output });
+  }
+
+  async outcomes(executor, results, then) {
+    const outcome = (each) => typeof each === "string" ? { result: each } : { ...each, delay: duration(each.delay) };
+    await this.call("PUT", `executors/${encodeURIComponent(executor)}/outcomes`, {
+      outcomes: [results].flat().map(outcome),
+      then,
+    });
+  }
+
+  async endOutcomes(executor) {
+    await this.call("DELETE", `executors/${encodeURIComponent(executor)}/outcomes`);
+  }
+
+  async prompts(...stubs) {
+    await this.call("PUT", "prompts", { answers: stubs.flat() });
+  }
+
   sink(name) {
     const segment = encodeURIComponent(name);
     const received = (filters) => this.#list(`sinks/${segment}`, "received", filters);

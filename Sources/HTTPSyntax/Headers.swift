@@ -28,3 +28,16 @@ extension Headers {
     /// About how much memory they hold: their text, and 100 bytes for each.
     package var memoryBytes: Int { reduce(0) { $0 + 100 + $1.name.utf8.count + $1.value.utf8.count } }
 }
+
+extension String {
+    /// Whether this is a token as RFC 9110, 5.6.2 defines it, which a method and the name of a header must be.
+    package var isHTTPToken: Bool {
+        !isEmpty
+            && utf8.allSatisfy { byte in
+                switch Unicode.Scalar(byte) {
+                case "a"..."z", "A"..."Z", "0"..."9": true
+                default: "!#$%&'*+-.^_`|~".utf8.contains(byte)
+                }
+            }
+    }
+}

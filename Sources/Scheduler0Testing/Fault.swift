@@ -56,6 +56,13 @@ extension TestWorld {
             return setting(["where": .object(conditions.parameters)])
         }
 
+        /// Gives the response of the fault `status` these headers, in place of its own of the same names.
+        public func headers(_ values: [String: String]) -> Self {
+            setting([
+                "headers": .object(JSONObject(values.sorted { $0.key < $1.key }.map { ($0.key, .string($0.value)) }))
+            ])
+        }
+
         /// Gives the fault a name of its own, so that it can be on twice with different parameters.
         public func named(_ newName: String) -> Self {
             Self(newName, parameters).setting(["fault": parameters["fault"] ?? .string(name)])

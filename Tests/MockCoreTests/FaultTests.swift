@@ -111,6 +111,18 @@ import WireJSON
         ("mine", #"{"fault":"stall","bytes":1}"#, "bytes cannot be used with stall", "stall takes no parameters"),
         ("status", #"{"tiems":1}"#, #"unknown member "tiems""#, "did you mean times? "),
         ("status", #"{"times":0}"#, "times 0 is not a number from 1 up", ""),
+        ("status", #"{"retryAfter":0.5}"#, "retryAfter 0.5 is not a whole number from 0 up", ""),
+        ("status", #"{"headers":{"Retry After":"1"}}"#, #"headers: "Retry After" is not a header's name"#, ""),
+        ("status", #"{"headers":{"content-length":"1"}}"#, #"headers: "content-length" is set by the connection"#, ""),
+        ("status", #"{"headers":{"A":["1"]}}"#, #"headers: "A" needs a string as its value"#, ""),
+        (
+            "status", #"{"headers":{"A":"1\r\nB: 2"}}"#, #"headers: "A" has a line break or another control character"#,
+            ""
+        ),
+        (
+            "status", #"{"retryAfter":1,"headers":{"Retry-After":"2"}}"#,
+            #"headers: "Retry-After" cannot be used with retryAfter"#, ""
+        ),
         ("status", #"{"chance":2}"#, "chance 2 is not a number from 0 to 1", ""),
         ("slow", #"{"delay":"2"}"#, #"delay "2" is not a duration"#, "for example 90s"),
         (

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import childProcess from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
@@ -283,4 +283,38 @@ test("null ends the delivery to a handler", async (t) => {
   await dailyJob(world);
   await world.advance("1d");
   assert.equal((await world.sink("quickstart").received()).length, 1);
+});
+
+test("the type Fault has every parameter of the catalogue", async (t) => {
+  const { properties } = (await (await newWorld(t)).call("GET", "openapi.json")).components.schemas.FaultSetting;
+  const [, type] = /interface Fault {(.*?)\n}/s.exec(readFileSync(new URL("../index.d.ts", import.meta.url), "utf8"));
+  const names = [...Object.keys(properties), ...Object.keys(properties.where.properties)];
+  assert.deepEqual([...type.matchAll(/(\w+)\?:/g)].map(([, name]) => name).sort(), names.sort());
+});
+
+test("a request and a delivery have headers and bodies", async (t) => {
+  const world = await newWorld(t);
+  await dailyJob(world);
+  await world.advance("1d");
+  const { request } = await world.request((await world.requests())[0]);
+  assert.deepEqual([request.headers["x-account-id"], request.body[0].data], ["123", "tea"]);
+  assert.deepEqual((await world.delivery(1)).answer.body, { received: true });
+});
+
+test("tasks move by hand, outcomes replace webhooks, and prompts are stubbed", async (t) => {
+  const world = await newWorld(t);
+  await world.tasks("after", 1000);
+  await world.tasks("manual");
+  await world.moveTask(await dailyJob(world), 3, "full");
+  await world.moveTask(await dailyJob(world), 2);
+  assert.equal((await world.jobs()).length, 1);
+
+  await world.outcomes(456, [{ result: "failure", times: 2, delay: 1000 }, "success"], "timeout");
+  assert.equal((await world.advance("4d")).failed, 3);
+  await world.endOutcomes(456);
+  await world.advance("1d");
+  assert.equal((await world.deliveries()).length, 1);
+
+  await world.prompts({ prompt: "Envía*", jobs: [{ cronExpression: "0 9 * * 1" }] });
+  assert.match(JSON.stringify(await world.api("POST", "ai/prompt", { prompt: "Envía el informe" })), /0 9 \* \* 1/);
 });

@@ -26,6 +26,7 @@ START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
 #: The oldest version of the program that has every route that this package calls.
 NEEDED_VERSION = (0, 3)
+FAULTS_VARIABLE = "SCHEDULER0_MOCK_FAULTS"
 _HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 
 
@@ -128,6 +129,8 @@ class Server:
         if self._options.get("no_admin"):
             return self
         self._check_version()
+        if os.environ.get(FAULTS_VARIABLE):
+            self._check_version(FAULTS_VARIABLE, (0, 11))
         if not self._is_ours and (hosts := self._options["webhook_hosts"]):
             self._check_version("the list of webhook hosts", (0, 11))
             variables = {_HOSTS_VARIABLE: hosts, "SCHEDULER0_EXEC": os.environ.get("SCHEDULER0_EXEC", "")}

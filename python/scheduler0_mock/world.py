@@ -321,6 +321,13 @@ class World:
         if stub.get("warning"):
             warn(stub["warning"], stacklevel=2)
 
+    def prompts(self, *stubs: Union[Mapping[str, Any], Sequence[Any]]) -> None:
+        """Stubs the AI endpoints: `prompts({"prompt": "Envía*", "jobs": [{"cronExpression": "0 9 * * 1"}]})`.
+
+        The first match wins, and the grammar answers other prompts. The stubs replace those of an earlier call.
+        """
+        self.call("PUT", "prompts", {"answers": list(_each(stubs))})
+
     def tasks(self, mode: str, delay: Optional[Duration] = None) -> None:
         """How async tasks move: `immediate`, `after` (a delay in each state) or `manual`."""
         self.call("PUT", "tasks", members({"mode": mode, "delay": delay}))

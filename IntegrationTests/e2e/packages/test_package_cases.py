@@ -147,6 +147,7 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
 
 @pytest.mark.parametrize("version, variables, needed", [
     ("0.1.0", {}, "0.3.0"), ("0.10.1", {"WEBHOOK_HOSTS": "localhost"}, "0.11.0"),
+    ("0.10.1", {"FAULTS": "new-field"}, "0.11.0"),
 ])
 def test_an_older_program_is_told_the_version_that_is_needed(driver, version, variables, needed):
     health = json.dumps({"status": "ok", "version": version, "uptimeSeconds": 0}).encode()

@@ -100,7 +100,7 @@ def test_an_sdk_without_metadata_is_imported_and_sets_the_level(scheduler0_mock,
 
 def test_the_guide_runs_as_written(tmp_path):
     page = "docs/sdk.md"
-    _, client, *tests = samples("python", page)
+    _, client, *tests = samples("python", page)[:4]
     (tmp_path / "tinysdk.py").write_text(client)
     (tmp_path / "test_sdk.py").write_text("\n\n".join(tests))
     code, output = run(tmp_path, "pytest", "--scheduler0-mock-min-operations=100")
@@ -109,7 +109,7 @@ def test_the_guide_runs_as_written(tmp_path):
         assert line.strip(" …") in output, output
     (tmp_path / "tinysdk.py").write_text(client.replace("updatedBy", "modifiedBy"))
     (tmp_path / "pytest.ini").write_text(samples("ini", page)[0])
-    commands = re.findall(r"- run: ((?:FAULTS=.*)?pytest.*)", (ROOT / page).read_text())
+    commands = re.findall(r"- run: ((?:SCHEDULER0_MOCK_FAULTS=.*)?pytest.*)", (ROOT / page).read_text())
     assert len(commands) == 3
     for command in commands:
         code, output = run(tmp_path, "env", *shlex.split(command))

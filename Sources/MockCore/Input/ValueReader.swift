@@ -187,7 +187,10 @@ struct ValueReader: Sendable {
     private func wrong(_ value: JSON, _ schema: JSON, at place: String) -> ControlError {
         let found = value.text.count <= 40 ? value.text : value.text.prefix(40) + "…"
         guard !place.isEmpty else { return .body("the body must be \(expectation(schema)), not \(found)") }
-        return .body("\(place) \(found) is not \(expectation(schema))", hint: hint(schema))
+        let isFraction = schema["type"] == "integer" && value.doubleValue.map { $0 != $0.rounded() } == true
+        let expected =
+            isFraction ? expectation(schema).replacing("a number", with: "a whole number") : expectation(schema)
+        return .body("\(place) \(found) is not \(expected)", hint: hint(schema))
     }
 
     /// Describes the values that a schema accepts.

@@ -62,6 +62,8 @@ public struct WorldOptions: Sendable {
     package var forwardTo: String?
     /// The path under `forwardTo` that receives the webhooks of the sample executor.
     package var forwardPath: String?
+    /// The names of the faults that are on after any seed or state is loaded, unless that has one of the same name.
+    package var faults: [String] = []
     /// The maximum number of events that one advance of the clock may run.
     public var maxEvents = 10_000_000
     /// Whether a response with a contract violation is replaced by a 500.

@@ -64,6 +64,16 @@ public struct FaultEntry: Sendable {
 
     package static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }
 
+    /// The names in a list, which commas or white space separate. Each must be in the catalogue.
+    package static func names(in list: String) throws(ControlError) -> [String] {
+        let names = list.split { $0 == "," || $0.isWhitespace }.map(String.init)
+        for name in names where named(name) == nil {
+            let guess = Spelling.nearest(to: name, among: all.map(\.name)).map { "did you mean \($0)? " } ?? ""
+            throw .body("unknown fault \"\(name)\"", hint: "\(guess)scheduler0-mock faults lists them")
+        }
+        return names
+    }
+
     var json: JSON {
         [
             "name": .string(name), "kind": .string(kind.rawValue), "parameters": .object(parameters),
@@ -76,8 +86,8 @@ public struct FaultEntry: Sendable {
 extension FaultEntry {
     private static let answers: [FaultEntry] = [
         FaultEntry(
-            "status", .answer, ["status": 503, "body": nil, "retryAfter": nil, "documented": nil],
-            sees: "The given status and body. With `documented: true`, the default body is the example that "
+            "status", .answer, ["status": 503, "body": nil, "retryAfter": nil, "headers": nil, "documented": nil],
+            sees: "The given status, body and headers. With `documented: true`, the default body is the example that "
                 + "`openapi.json` has for the operation, status and profile. The request is not processed.",
             there: "503 and 500 during cluster failures", instead),
         FaultEntry(
@@ -134,6 +144,9 @@ extension FaultEntry {
             }
             if [204, 205, 304].contains(status) { response.body = .empty }
             if let seconds = values.number("retryAfter") { response.headers.append(("Retry-After", String(seconds))) }
+            let headers = values.json["headers"]?.objectValue ?? [:]
+            for name in headers.keys { response.headers.remove(name) }
+            response.headers += headers.map { ($0.key, $0.value.stringValue ?? $0.value.text) }
             return response
         }
     }

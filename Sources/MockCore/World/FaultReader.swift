@@ -24,6 +24,7 @@ struct FaultReader {
             }
             given.append(key, value)
         }
+        try FaultHeaders.check(setting)
         var kept: JSONObject = ["fault": .string(fault.name)]
         for (key, standard) in fault.parameters {
             let value = given[key] ?? standard

@@ -10,7 +10,7 @@ struct IgnoredOptions {
     private var inEffect: WorldOptions { world.scheduler0.options }
     private var source: String { isResumed ? "the database" : "the seed" }
 
-    var warnings: [String] { [seed, clock, lease].compactMap(\.self) + (isResumed ? settings + quirks : []) }
+    var warnings: [String] { [seed, faults, clock, lease].compactMap(\.self) + (isResumed ? settings + quirks : []) }
 
     private var seed: String? {
         guard isResumed else { return nil }
@@ -19,6 +19,12 @@ struct IgnoredOptions {
         case .empty: return "--empty has no effect: the database already has data"
         case .document(_, let name): return "the seed \(name) has no effect: the database already has data"
         }
+    }
+
+    private var faults: String? {
+        let missing = given.faults.filter { name in !world.engine.faults.active.contains { $0.name == name } }
+        guard isResumed, let name = missing.first else { return nil }
+        return "--faults has no effect: the database has its own; 'scheduler0-mock faults on \(name)' adds one"
     }
 
     private var clock: String? {

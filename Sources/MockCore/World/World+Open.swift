@@ -103,7 +103,16 @@ extension World {
             guard var seed = try seedDocument().objectValue else { throw WorldError.noObject(file: seedName) }
             if clock != nil { seed["clock"] = nil }
             try loadSeed(.json(seed), file: seedName, db)
+            try addFaultsOfOptions(db)
         }
+    }
+
+    func addFaultsOfOptions(_ db: Database) throws {
+        guard !options.faults.isEmpty else { return }
+        for name in options.faults where !engine.faults.active.contains(where: { $0.name == name }) {
+            engine.faults.switchOn(try FaultReader(world: self).read(row: ["name": .string(name)]))
+        }
+        try engine.keepFaults(db)
     }
 
     /// Fills an empty store from `source`, which error messages call `file`.

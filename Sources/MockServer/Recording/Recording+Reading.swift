@@ -53,6 +53,7 @@ extension Recording {
         if start.json["frozenAt"] != nil { options.clock = .frozen(try start.instant("frozenAt")) }
         options.forwardTo = start.json["forwardTo"]?.stringValue
         options.forwardPath = start.json["forwardPath"]?.stringValue
+        options.faults = start.json.strings("faults")
         options.randomSeed = try start.read("randomSeed") { $0.stringValue.flatMap { UInt64($0) } }
         options.leaseTTL = try start.read("leaseTtl") { $0.stringValue.flatMap { Span(iso8601: $0) } }
         options.maxEvents = min(try start.number("maxEvents"), 1 << 40)

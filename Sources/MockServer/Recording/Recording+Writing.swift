@@ -44,6 +44,7 @@ extension Recording {
         for (name, path) in WorldOptions.recordedTexts { object[name] = .string(options[keyPath: path]) }
         if let origin = options.forwardTo { object["forwardTo"] = .string(origin) }
         if let path = options.forwardPath { object["forwardPath"] = .string(path) }
+        if !options.faults.isEmpty { object["faults"] = .array(options.faults.map(JSON.string)) }
         object["randomSeed"] = .string(String(options.randomSeed))
         object["leaseTtl"] = .string(options.leaseTTL.iso8601)
         object["maxEvents"] = .int(Int64(options.maxEvents))

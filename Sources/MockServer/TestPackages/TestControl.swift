@@ -31,7 +31,7 @@ enum TestControl {
             let response = await run(calls, in: world)
             world.sweep.endSetUp()
             guard response.status < 400 else { return response }
-            return await finish(setUp, with: body.flag("seedFollows") ? [] : setUp.lastCalls, in: world)
+            return await finish(setUp, seedFollows: body.flag("seedFollows"), in: world)
         }
         if worlds.loadsSeedQuickly, await world.withTurn({ $0.world.awaitsSeed }) { return await work() }
         return await LongWork.run(work)
@@ -51,7 +51,12 @@ enum TestControl {
         case .file(let file): request.file = file
         }
         let load = try ControlDocument.builtIn.read(request)
-        return await LongWork.run { await finish(setUp, with: [load] + setUp.lastCalls, hasOwnSeed: true, in: world) }
+        return await LongWork.run {
+            let earlier = await faultNames(in: world)
+            let response = await run([load], in: world)
+            guard response.status < 400 else { return response }
+            return await finish(setUp, faultsBeforeOwnSeed: earlier, in: world)
+        }
     }
 
     static func settings(_ context: ServerCall) throws -> HTTPResponse {
@@ -69,18 +74,33 @@ enum TestControl {
         return try ControlDocument.builtIn.call("PUT", "/test", validBody: .object(fields)).body
     }
 
+    private static func faultNames(in world: ServedWorld) async -> [String] {
+        await world.withTurn { $0.world.activeFaults.map(\.name) }
+    }
+
+    /// The warnings about a test's own seed. Nobody reads the log of a server that a package has started.
+    private static func warningsOfSeed(in world: ServedWorld, replacing faults: [String]) async -> [String] {
+        let kept = await faultNames(in: world)
+        let dropped = faults.filter { !kept.contains($0) }.joined(separator: ", ")
+        let warning =
+            "a test with a seed of its own runs without these faults of the server's seed: \(dropped); "
+            + "to have them in every test, list them in \(TestEnvironment.Variable.faults.name)"
+        return await world.withTurn { $0.world.seededJobWarnings } + (dropped.isEmpty ? [] : [warning])
+    }
+
     /// Makes the remaining calls of a set-up, and responds with what a package needs.
     private static func finish(
-        _ setUp: TestSetUp, with calls: [ControlCall], hasOwnSeed: Bool = false, in world: ServedWorld
+        _ setUp: TestSetUp, seedFollows: Bool = false, faultsBeforeOwnSeed: [String]? = nil, in world: ServedWorld
     ) async -> HTTPResponse {
         do {
             let readLogin = try ControlDocument.builtIn.call("GET", "/login", validBody: nil)
+            let (calls, faults) = seedFollows ? ([], []) : try setUp.lastCalls(besides: await faultNames(in: world))
             let response = await run(calls + [readLogin], in: world)
             guard response.status < 400, case .json(let login) = response.body else { return response }
-            if !setUp.optionalFaults.isEmpty { await world.withTurn { $0.world.excuse(faults: setUp.optionalFaults) } }
-            // Nobody reads the log of a server that a package has started.
-            let ofSeed: [String] = hasOwnSeed ? await world.withTurn { $0.world.seededJobWarnings } : []
-            let warnings = TestSummary.printableList(setUp.warnings + ofSeed)
+            if !faults.isEmpty { await world.withTurn { $0.world.excuse(faults: faults) } }
+            var texts = setUp.warnings
+            if let faultsBeforeOwnSeed { texts += await warningsOfSeed(in: world, replacing: faultsBeforeOwnSeed) }
+            let warnings = TestSummary.printableList(texts)
             return ControlResponse.json([
                 "login": login, "settings": setUp.settings, "warnings": warnings,
                 "rules": .array(setUp.strictMode.rules.map { .string($0.rawValue) }),

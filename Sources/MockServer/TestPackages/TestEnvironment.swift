@@ -22,6 +22,7 @@ struct TestEnvironment: Sendable {
         case executionQuota = "EXECUTION_QUOTA"
         case webhookTimeout = "WEBHOOK_TIMEOUT"
         case webhookHosts = "WEBHOOK_HOSTS"
+        case faults = "FAULTS"
         case flaskPrefix = "FLASK_PREFIX"
         case flaskTimezone = "FLASK_TIMEZONE"
         case flaskAuth = "FLASK_AUTH"
@@ -95,6 +96,15 @@ struct TestEnvironment: Sendable {
     var acceptedDifferences: [String] {
         let listed = (self[.acceptDifference] ?? "").split { $0 == "," || $0.isWhitespace }
         return listed.map(String.init) + (exec?.strings("acceptDifferences") ?? [])
+    }
+
+    /// The faults that are on in every test's world. Those that `exec` has read are on already.
+    func faults() throws(ControlError) -> [String] {
+        let name = Variable.faults.name
+        guard let list = self[.faults], !wasReadByExec(name) else { return [] }
+        do { return try FaultEntry.names(in: list) } catch {
+            throw ControlError(status: 400, error: "\(name): \(error.error)", hint: error.hint)
+        }
     }
 
     /// Throws if the run has a list of webhook hosts, and the server would call a host beyond it.

@@ -24,11 +24,10 @@ struct TestSetUp: Sendable {
     private(set) var clockIsDefault: Bool
     /// The variant that the test always runs under.
     let variant: Variant?
-    /// The calls that switch the faults and the variant on. They come after the test's seed, which would undo them.
-    private(set) var lastCalls: [ControlCall] = []
     private(set) var warnings: [String]
-    /// The faults among the options. Many tests may share them, so they need not take effect.
-    let optionalFaults: [String]
+    /// The parameters of the faults among the options, by name.
+    private let ownFaults: JSONObject
+    private let faultsOfRun: [String]
     private let isCounted: Bool
 
     /// Whether the test is told of set-up that never took effect.
@@ -46,7 +45,8 @@ struct TestSetUp: Sendable {
         defaults = body.json["defaults"] ?? [:]
         clock = body.json["clock"]
         clockIsDefault = body.flag("clockIsDefault")
-        optionalFaults = options["faults"]?.objectValue?.keys ?? []
+        ownFaults = options["faults"]?.objectValue ?? [:]
+        faultsOfRun = try environment.faults()
         isCounted = body.flag("counted")
 
         strictMode.acceptedDifferences += body.json.strings("acceptDifferences")
@@ -57,7 +57,8 @@ struct TestSetUp: Sendable {
         defaults = SettingsLayers.resolve([["apiLevel": .string(level)], defaults])
         if clock == nil { chooseClock(options, under: try variant ?? Self.variant(in: body.json["sweep"] ?? [:])) }
         checkAcceptedCauses(options.strings("accept"))
-        lastCalls = try Self.calls(faults: options["faults"]?.objectValue ?? [:], variant: variant)
+        // A wrong parameter must fail the set-up before it creates a world.
+        _ = try lastCalls(besides: [])
     }
 
     private mutating func chooseClock(_ options: JSON, under variant: Variant?) {
@@ -92,13 +93,19 @@ struct TestSetUp: Sendable {
         }
     }
 
-    private static func calls(faults: JSONObject, variant: Variant?) throws -> [ControlCall] {
+    /// The calls that switch the faults and the variant on. They come after the test's seed, which would undo them.
+    ///
+    /// - Parameter seeded: The names of the seed's faults. Like the test's own, they override those of the run.
+    /// - Returns: Also the names of the faults. Many tests may share them, so they need not take effect.
+    func lastCalls(besides seeded: [String]) throws -> (calls: [ControlCall], faults: [String]) {
+        var faults = ownFaults
+        for name in faultsOfRun where !faults.keys.contains(name) && !seeded.contains(name) { faults.append(name, [:]) }
         let document = try ControlDocument.builtIn
         var calls = try faults.map { name, parameters in
             let path = "/faults/\(PercentEncoding.segment(name))"
             return try document.read(HTTPRequest(method: "PUT", path: path, body: parameters.serialized()))
         }
         if let variant { calls.append(try document.call("PUT", "/sweep", validBody: ["variant": .string(variant.id)])) }
-        return calls
+        return (calls, faults.keys)
     }
 }

@@ -48,9 +48,9 @@ extension UnusedSetUp {
     fileprivate var title: String {
         switch subject {
         case .fault(let name):
-            // A body or an output can be long, and can hold a secret.
+            // These can be long, and can hold a secret.
             let fields = (setting.objectValue ?? [:]).filter {
-                !["body", "output"].contains($0.key) && $0.value != .string(name)
+                !["body", "headers", "output"].contains($0.key) && $0.value != .string(name)
             }
             let parameters = fields.map { "\($0.key)=\(Self.maskedExcerpt($0.value.plainText))" }.joined(
                 separator: ", ")

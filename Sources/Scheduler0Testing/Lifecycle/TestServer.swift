@@ -15,7 +15,7 @@ final class TestServer: Sendable {
     private static let oldestVersion = "0.3.0"
     private static let hostsVariable = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
     /// A server before 0.11.0 would only warn of these.
-    private static let newerVariables = [hostsVariable]
+    private static let newerVariables = [hostsVariable, "SCHEDULER0_MOCK_FAULTS"]
 
     let url: String
     /// Nil if the server is another process's.

@@ -123,9 +123,9 @@ extension HTTPClient.Request {
     /// Why the method or a header cannot be sent, or nil if all are valid. The message does not quote a header's value,
     /// because it may be a secret.
     fileprivate var syntaxProblem: String? {
-        guard Self.isToken(method) else { return "\(method.debugDescription) is not a valid method" }
+        guard method.isHTTPToken else { return "\(method.debugDescription) is not a valid method" }
         for (name, value) in headers {
-            guard Self.isToken(name) else { return "\(name.debugDescription) is not a valid header name" }
+            guard name.isHTTPToken else { return "\(name.debugDescription) is not a valid header name" }
             guard Self.isLine(value) else { return "the header \(name) has a line break or a NUL character" }
         }
         return nil
@@ -142,19 +142,6 @@ extension HTTPClient.Request {
         }
         return HTTPRequestHead(
             version: .http1_1, method: HTTPMethod(rawValue: method), uri: address.target, headers: fields)
-    }
-
-    /// Whether the text is a token as RFC 9110, 5.6.2 defines it.
-    package static func isToken(_ text: String) -> Bool {
-        !text.isEmpty
-            && text.utf8.allSatisfy { byte in
-                switch byte {
-                case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-                    UInt8(ascii: "0")...UInt8(ascii: "9"):
-                    true
-                default: "!#$%&'*+-.^_`|~".utf8.contains(byte)
-                }
-            }
     }
 
     package static func isLine(_ text: String) -> Bool { text.utf8.allSatisfy { $0 != 0 && $0 != 10 && $0 != 13 } }

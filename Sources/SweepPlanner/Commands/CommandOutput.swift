@@ -11,8 +11,10 @@ extension TestFailure {
         }
         let first = heading ?? new.lastIndex { $0.lowercased().contains("error") } ?? max(0, new.count - 3)
         let block = Array(new[first...].prefix(12).prefix { !$0.hasPrefix("stack:") && !$0.hasPrefix("-----") })
-        let excerpt = block.prefix { !$0.hasPrefix("code:") }.prefix(6)
-        let text = excerpt.map { Self.withoutDuration($0).prefix(200) }.joined(separator: "\n")
+        let whole = block.prefix { !$0.hasPrefix("code:") }.map(Self.withoutDuration)
+        let excerpt = whole.prefix(6).map { $0.count > 200 ? "\($0.prefix(200))…" : String($0) }
+        let mark = whole.count > excerpt.count ? ["… (the command under Reproduce prints the rest)"] : []
+        let text = (excerpt + mark).joined(separator: "\n")
         let kind = reported?.kind ?? (Self.exitCodesOfCrashes.contains(exitCode) ? .signal : .command)
         self.init(kind: kind, message: text.isEmpty ? "exit code \(exitCode)" : text)
         isCrash = reported?.isCrash

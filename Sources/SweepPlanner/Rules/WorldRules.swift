@@ -11,10 +11,13 @@ extension Rule {
 
     static let failsWithOneOtherJob = Rule(
         "fails-with-one-other-job", .risk, for: [.otherJobs], needsControl: true, reads: [.callers],
-        when: "The test also fails with a single job of someone else, so paging is not the cause."
+        when: "The test also fails with a single job of someone else, so the sweep cannot judge its paging."
     ) { facts in
         guard facts.control == .fails else { return nil }
-        return .evidentRisk(facts.violation ?? "the test fails with one such job too, so paging is not the cause")
+        let reason =
+            "the test fails with one such job too, so paging was not checked; "
+            + "the recipe \"Paging\" in docs/sdk.md checks it with the fault other-jobs"
+        return .evidentRisk(facts.violation ?? reason)
     }
 
     static let firstPageOnly = Rule(

@@ -1,4 +1,5 @@
 import ArgumentParser
+import HTTPSyntax
 import Sockets
 
 /// The options for reaching a server behind a gateway or a proxy.
@@ -58,7 +59,7 @@ struct ConnectionFlags: ParsableArguments {
         for (index, line) in lines.enumerated() {
             let name = String(line.prefix { $0 != ":" })
             let value = String(line.dropFirst(name.count + 1).drop { $0 == " " })
-            guard HTTPClient.Request.isToken(name), HTTPClient.Request.isLine(value), !value.isEmpty else {
+            guard name.isHTTPToken, HTTPClient.Request.isLine(value), !value.isEmpty else {
                 throw .cannotStart(
                     "--header number \(index + 1): expected a name and a value on one line, such as 'X-Token: abc'")
             }

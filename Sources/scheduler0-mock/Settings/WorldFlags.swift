@@ -12,6 +12,12 @@ struct WorldFlags: ParsableArguments {
     @Flag(help: "Create empty worlds: account 1 and the operator login only.")
     var empty = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Switch these faults on in every world, whatever its seed, such as precise-dates,new-field.",
+            valueName: "list"))
+    var faults: [String] = []
+
     @Option(help: "The API version for endpoints that differ between 1.0 and 1.2. (default: 1.0)")
     var apiLevel: APILevel?
 
@@ -85,6 +91,11 @@ struct WorldFlags: ParsableArguments {
     func options(_ environment: Environment) throws(CommandFailure) -> WorldOptions {
         var options = try profileFile.read(environment)?.options ?? WorldOptions()
         try chooseSeed(&options, environment)
+        let faultList = try environment.list(faults, "faults").joined(separator: ",")
+        do { options.faults = try FaultEntry.names(in: faultList) } catch {
+            let source = faults.isEmpty ? Environment.variable(for: "faults") : "--faults"
+            throw .cannotStart("\(source): \(error.error); \(error.hint)")
+        }
         options.clock = try clockSetting(environment)
         if try environment.value(clock, "clock") != nil { options.clockOption = .clock }
         if try environment.value(now, "now") != nil { options.clockOption = .now }

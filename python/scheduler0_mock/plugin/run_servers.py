@@ -17,7 +17,7 @@ from ..control import query
 from ..errors import MockError
 from ..files import real_files
 from ..receivers.threads import start_thread
-from ..server import Server, is_ours
+from ..server import FAULTS_VARIABLE, Server, is_ours
 from . import run_report
 from .options import EXEC, IS_RERUN, checked_api, has_gate, is_on, marked, option
 from .overlap import Overlap
@@ -73,6 +73,7 @@ class RunServers:
         if not (given.get("url") or url):
             more["backup_dir"] = self._temporary_folder()
             more["tls"] = is_on(option(self._config, "tls"))
+            more["faults"] = os.environ.get(FAULTS_VARIABLE) or None  # The worlds that tests share get them too.
         # Tests run one at a time, and waking a second thread costs more than a request.
         server = self.own = Server(url=given.get("url") or url, token=token, binary=binary, threads=1, **more)
         server._observer = self

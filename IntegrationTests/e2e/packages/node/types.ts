@@ -14,6 +14,8 @@ export async function use(): Promise<[string, number]> {
   await world.deliverTo(createServer());
   await world.deliverTo(null);
   await world.reset();
+  await world.outcomes(456, ["failure", { result: "success", delay: 1000 }], "live");
+  await world.fault("status", { headers: (await world.request(1)).answer.headers });
   await world.deliverTo({ fetch: async (request) => new Response(await request.text()) });
   await world.deliverTo((request: Request) => new Response(request.url));
   // @ts-expect-error: A fetch handler returns a Response.

@@ -1,3 +1,4 @@
+import ContractReport
 import WireJSON
 
 extension Remote {
@@ -136,7 +137,8 @@ extension Remote {
         }
 
         var description: String {
-            name + parameters.filter { !$0.value.printable.isEmpty }.map { " \($0.key)=\($0.value.printable)" }.joined()
+            let given = parameters.filter { !$0.value.printable.isEmpty }
+            return SecretMask.masked(text: name + given.map { " \($0.key)=\($0.value.printable)" }.joined())
         }
 
         private static let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]

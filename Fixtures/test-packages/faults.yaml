@@ -1,0 +1,2 @@
+extends: quickstart
+faults: [{name: precise-dates}]

@@ -1,0 +1,103 @@
+"""The recipes of docs/sdk.md tell a correct client from a faulty one, and the faults that they rely on."""
+
+import json
+import os
+import re
+
+import pytest
+import requests
+from support.client_packages import run, samples
+from support.login import LOGIN
+
+from scheduler0_mock import Server
+
+CLIENT = """
+import os, time
+
+BUGS = os.environ["BUGS"] == "1"
+
+class Client(Client):
+    def send(self, method, path, **options):
+        headers = self.headers if BUGS else {**self.headers, "User-Agent": "tinysdk/1"}
+        while True:
+            try:
+                response = requests.request(method, f"{self.url}/api/v1{path}", headers=headers, timeout=10, **options)
+            except requests.ConnectionError:
+                if BUGS:
+                    continue
+                raise
+            if response.status_code != 503:
+                return response.json()["data"]
+            time.sleep(0 if BUGS else int(response.headers["Retry-After"]))
+
+    def all_jobs(self):
+        jobs = []
+        while True:
+            page = self.send("GET", "/jobs", params={"limit": 100, "offset": len(jobs)})
+            jobs += page["jobs"] or []
+            if len(jobs) + (99 if BUGS else 0) >= page["total"]:
+                return jobs
+
+    def create_job(self, spec):
+        job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": spec}
+        task = self.send("POST", "/jobs", json=[job])
+        while self.send("GET", f"/async-tasks/{task}")["state"] < (1 if BUGS else 2):
+            pass
+"""
+
+
+@pytest.mark.parametrize("has_bugs, summary", [("0", "5 passed"), ("1", "5 failed")])
+def test_each_recipe_fails_for_its_bug_and_passes_without_it(tmp_path, has_bugs, summary):
+    _, client, fixtures, _, *recipes = samples("python", "docs/sdk.md")
+    (tmp_path / "tinysdk.py").write_text(client + CLIENT)
+    (tmp_path / "test_sdk.py").write_text("\n\n".join([fixtures[: fixtures.index("def test_")], *recipes]))
+    _, output = run(tmp_path, "pytest", "--tb=line", BUGS=has_bugs, SCHEDULER0_MOCK_FAIL_ON_UNUSED="1")
+    assert re.search(f"= {summary} in", output), output
+
+
+def test_a_faults_headers_replace_the_usual_ones_and_their_secrets_are_masked(scheduler0_mock, cli):
+    world, date = scheduler0_mock, "Fri, 02 Jan 2026 00:00:00 GMT"
+    headers = {"content-type": "text/html", "Retry-After": date, "Set-Cookie": "session=hush-hush-hush", "X-Left": 0}
+    world.fault("status", body="<p>down", headers=headers)
+    response = requests.get(f"{world.url}/api/v1/jobs", headers=LOGIN, timeout=60)
+    assert {name: response.headers[name] for name in headers} == {**headers, "X-Left": "0"}
+    cli("save", "bug.json", "--url", world.url, check=True)
+    shown = [world.request(1), world.call("GET", "recording"), cli("status", "--url", world.url).stdout]
+    assert all(date in str(each) and "hush-hush" not in str(each) for each in shown), shown
+    assert "every response matches" in cli("replay", "bug.json").stdout
+
+
+def test_the_runs_faults_survive_a_reset_beside_the_tests_own(pytester, monkeypatch):
+    pytester.makepyfile("""
+        import pytest
+
+        SEED = {"extends": "full", "faults": [{"name": "slow", "delay": "PT0.001S"}]}
+
+        @pytest.mark.scheduler0_mock(seed=SEED, faults={"status": {"status": 429}}, accept_difference="unused")
+        def test_it(scheduler0_mock):
+            for _ in range(2):
+                faults = {each["name"]: each for each in scheduler0_mock.call("GET", "faults")["faults"]}
+                assert sorted(faults) == ["new-field", "slow", "status"]
+                assert (faults["slow"]["delay"], faults["status"]["status"]) == ("PT0.001S", 429)
+                scheduler0_mock.reset()
+    """)
+    with Server() as server:
+        monkeypatch.setenv("SCHEDULER0_MOCK_FAULTS", "status,new-field,slow")
+        for options in ([], [f"--scheduler0-mock-url={server.url}"]):
+            pytester.runpytest_subprocess(*options).assert_outcomes(passed=1)
+
+
+def test_a_client_without_a_package_has_the_faults_in_every_world(cli):
+    with Server(faults="new-field") as server:
+        world = server.world("a")
+        for change in (lambda: None, world.reset, lambda: world.load({"extends": "full"})):
+            change()
+            assert [each.name for each in world.faults()] == ["new-field"]
+        assert requests.get(f"{world.url}/api/v1/jobs", headers=LOGIN, timeout=60).headers["X-Mock-Fault"]
+        cli("save", "bug.json", "--url", world.url, check=True)
+    assert "every response matches" in cli("replay", "bug.json").stdout
+    command = ["exec", "--", "sh", "-c", 'curl -s "$SCHEDULER0_BASE_URL/__admin/faults"']
+    listed = cli(*command, env={**os.environ, "SCHEDULER0_MOCK_FAULTS": "precise-dates"}).stdout
+    assert [each["name"] for each in json.loads(listed)["faults"]] == ["precise-dates"]
+    misspelt = cli(*command, env={**os.environ, "SCHEDULER0_MOCK_FAULTS": "precise-date"})
+    assert misspelt.returncode == 2 and "SCHEDULER0_MOCK_FAULTS: unknown fault" in misspelt.stderr
