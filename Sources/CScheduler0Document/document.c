@@ -59,6 +59,10 @@ static const unsigned char page_script[] = {
 ,
 #embed "../MockServer/Page/undo.js"
 ,
+#embed "../MockServer/Page/clicks.js"
+,
+#embed "../MockServer/Page/delete-job.js"
+,
 #embed "../MockServer/Page/data.js"
 ,
 #embed "../MockServer/Page/connect.js"

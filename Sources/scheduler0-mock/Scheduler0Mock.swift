@@ -20,7 +20,7 @@ struct Scheduler0Mock: ParsableCommand {
                 name: "Local development",
                 subcommands: [
                     StatusCommand.self, JobsCommand.self, AdvanceCommand.self, ClockCommand.self, RunCommand.self,
-                    ResendCommand.self, PauseCommand.self, ResumeCommand.self,
+                    ResendCommand.self, PauseCommand.self, ResumeCommand.self, DeleteCommand.self,
                     FaultList.self, QuotaCommand.self, TailCommand.self, ResetCommand.self, SaveCommand.self,
                 ]),
             CommandGroup(

@@ -1,3 +1,4 @@
+import MockCore
 import Testing
 
 @testable import MockServer
@@ -18,6 +19,16 @@ import Testing
         #expect(left.first == 0)
         #expect(left.reduce(0, +) * 10 <= 100)
         #expect(records[0].append(Row(bytes: 1)).id == 4)
+    }
+
+    @Test(arguments: [(1, "old entries are evicted"), (4, "a restart or a reset empties the log")])
+    func aMissingRowIsExplained(_ id: Int64, _ reason: String) throws {
+        let log = BoundedLog<Row>(in: LogBudget(maximumRows: 2))
+        for _ in 0..<3 { _ = log.append(Row(bytes: 1)) }
+        let error = try #require(throws: ControlError.self) {
+            try log.row(ControlValues(["id": .int(id)]), kind: "delivery", path: "deliveries")
+        }
+        #expect(error.hint.hasPrefix(reason))
     }
 
     @Test func aDeallocatedLogDoesNotCountTowardsTheBudget() {

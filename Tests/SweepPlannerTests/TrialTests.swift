@@ -122,6 +122,7 @@ import Testing
         let output = "◇ Test run started.\n\(line)\n" + String(repeating: "another error\n", count: 9)
         let failure = TestFailure(exitCode: exitCode, output: output, passingOutput: "", reported: nil)
         #expect(failure.message.hasPrefix(line))
+        #expect(failure.message.hasSuffix("another error\n… (the command under Reproduce prints the rest)"))
         #expect(failure.kind == kind)
     }
 

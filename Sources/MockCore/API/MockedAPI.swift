@@ -67,6 +67,8 @@ protocol MockedAPI: AnyObject {
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary])
     /// Returns nil if the change removed the job.
     func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary?
+    /// Has the effect of this API's own DELETE.
+    func deleteJob(_ job: Int64, _ db: Database) throws
     /// The next runs of a job, or the reason why it has none.
     func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant])
     /// Throws if the control API may not run the job. Returns a hint about the webhook of that run, if it needs one.

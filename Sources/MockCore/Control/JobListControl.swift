@@ -1,6 +1,6 @@
 import WireJSON
 
-/// `/jobs`: lists the jobs of all APIs, and creates or changes one without an API key.
+/// `/jobs`: lists the jobs of all APIs, and creates, changes or deletes one without an API key.
 package enum JobListControl {
     package static func listAllJobs(_ request: ControlRequest) throws -> HTTPResponse {
         let limit = request.parameters.number("limit") ?? 0
@@ -24,6 +24,12 @@ package enum JobListControl {
         let job = try write(request) { db in try api.changeJob(number, request.body, db) }
         guard let job else { throw request.missingJob }
         return ControlResponse.json(job.json)
+    }
+
+    package static func deleteJob(_ request: ControlRequest) throws -> HTTPResponse {
+        let (api, number) = try request.job()
+        try write(request) { db in try api.deleteJob(number, db) }
+        return ControlResponse.done
     }
 
     /// Runs one transaction. An error of the API keeps its status and message.

@@ -76,6 +76,8 @@ extension FlaskAPScheduler: MockedAPI {
         return try FlaskJob.find(number: job, db).map { try summary($0, lastCall: lastCalls(db)[id], db) }
     }
 
+    func deleteJob(_ job: Int64, _ db: Database) throws { try FlaskPlanner(api: self, db: db).remove(job) }
+
     func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant]) {
         let source = FlaskRuns(api: self, db: db)
         let reason = try source.reason(job)

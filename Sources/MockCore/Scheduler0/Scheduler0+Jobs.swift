@@ -77,20 +77,12 @@ extension Scheduler0 {
 
     /// Runs `PUT /jobs/{id}` as the operator.
     func changeJob(_ id: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary? {
-        guard let job = try StoredJob.find(id, in: db), let route = document.routes.byID["updateJob"] else {
-            return nil
-        }
+        guard let job = try StoredJob.find(id, in: db) else { return nil }
         var body = change.json.objectValue ?? [:]
         body["modifiedBy"] = body["modifiedBy"] ?? "page"
         // The API requires `projectId`, but the control API lets the caller omit it.
         body["projectId"] = body["projectId"] ?? .int(job.projectID)
-        let call = HTTPRequest(method: "PUT", path: "/api/v1/jobs/\(id)")
-        let request = Request(
-            call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,
-            account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
-            db: db, api: self, body: .success(.object(body)),
-            isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults))
-        do { _ = try route.handler(request) } catch let problem as Problem {
+        do { try runAsOperator("updateJob", on: job, body: body, db) } catch let problem as Problem {
             // The API validates the stored values too. Pausing and resuming must work whatever they are.
             guard change.json.objectValue?.count == 1, let status = change.text("status").flatMap(JobStatus.init)
             else { throw problem }
@@ -100,6 +92,27 @@ extension Scheduler0 {
         try countWrite(db)
         try pastRuns.readNews(db, options)
         return try StoredJob.find(id, in: db).map { try summary($0, db) }
+    }
+
+    /// Runs `DELETE /jobs/{id}` as the operator.
+    func deleteJob(_ id: Int64, _ db: Database) throws {
+        guard let job = try StoredJob.find(id, in: db) else { return }
+        try runAsOperator("deleteJob", on: job, body: ["deletedBy": "page"], db)
+        try countWrite(db)
+    }
+
+    private func runAsOperator(_ operationID: String, on job: StoredJob, body: JSONObject, _ db: Database) throws {
+        guard let route = document.routes.byID[operationID] else {
+            throw ControlError(
+                status: 409, error: "the API's document has no operation \(operationID)", hint: "the job is unchanged")
+        }
+        let request = Request(
+            call: HTTPRequest(method: route.operation.method, path: "/api/v1/jobs/\(job.id)"),
+            operation: route.operation, parameters: ["id": "\(job.id)"], caller: .operator,
+            account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
+            db: db, api: self, body: .success(.object(body)),
+            isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults))
+        _ = try route.handler(request)
     }
 
     func nextRuns(of id: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant]) {

@@ -14,10 +14,11 @@ struct IgnoredOptions {
 
     private var seed: String? {
         guard isResumed else { return nil }
+        let reason = "has no effect: the database already has data; 'scheduler0-mock reset' discards that data"
         switch given.seed {
         case .quickstart: return nil
-        case .empty: return "--empty has no effect: the database already has data"
-        case .document(_, let name): return "the seed \(name) has no effect: the database already has data"
+        case .empty: return "--empty \(reason)"
+        case .document(_, let name): return "the seed \(name) \(reason) and loads the seed"
         }
     }
 

@@ -39,6 +39,7 @@ enum ControlTable {
         "listAllJobs": .init(.core(JobListControl.listAllJobs)),
         "makeJob": .init(.core(JobListControl.makeJob), event: "job"),
         "changeJob": .init(.core(JobListControl.changeJob), event: "job"),
+        "deleteJob": .init(.core(JobListControl.deleteJob), event: "job"),
         "runJob": .init(.core(JobControl.runJob), .runsJob, event: "job"),
         "explainJob": .init(.core(JobControl.explainJob)),
         "listSchedule": .init(.core(JobControl.listSchedule)),

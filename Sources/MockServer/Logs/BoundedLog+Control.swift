@@ -22,9 +22,11 @@ extension BoundedLog {
     func row(_ parameters: ControlValues, kind: String, path: String) throws(ControlError) -> Row {
         let id = parameters.number("id") ?? 0
         guard let row = find(id) else {
+            let wasEvicted = id > 0 && evicted(since: id - 1) > 0
+            let reason = wasEvicted ? "old entries are evicted" : "a restart or a reset empties the log"
             throw ControlError(
                 status: 404, error: "\(kind) \(id) does not exist",
-                hint: "old entries are evicted; GET /__admin/\(path) lists those remaining")
+                hint: "\(reason); GET /__admin/\(path) lists those remaining")
         }
         return row
     }

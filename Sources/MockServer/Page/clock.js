@@ -181,6 +181,21 @@ function onward(button) {
   const from = state.aim?.held ? state.aim.at : now(), days = { P1D: 1, P7D: 7 }[button.dataset.move];
   return days ? fromLocal(+local(from) + days * DAY) : from + HOUR;    // a day on is the same time of day, also across summer time
 }
+let stepsToMove = [];
+/** Clicks that arrive during a step wait for it, because each step begins where the last one ended. */
+async function moveBy(button, steps) {
+  const isMoving = stepsToMove.length > 0;
+  stepsToMove.push(...Array(steps).fill(button));
+  if (isMoving) return;
+  try {
+    for (; stepsToMove.length; stepsToMove.shift()) {
+      const to = onward(stepsToMove[0]);
+      if (to) await move(to);
+      takeClock(await call("GET", "clock"));
+    }
+  } catch (error) { fail(error); }
+  stepsToMove = [];
+}
 for (const button of $("buttons").querySelectorAll("button")) {
   const look = () => { if (!state.aim?.held && !state.moving && state.clock && onward(button)) aim(onward(button)); };
   const leave = () => { if (state.aim && !state.aim.held) letGo(); };
@@ -189,7 +204,7 @@ for (const button of $("buttons").querySelectorAll("button")) {
   button.addEventListener("focus", () => button.matches(":focus-visible") && look());
   button.addEventListener("blur", leave);
   button.addEventListener("click", event => {
-    if (event.pointerType !== "touch" && !state.aim?.held) move(onward(button));
+    if (event.pointerType !== "touch" && !state.aim?.held) moveBy(button, stepsOfClick(event));
     else if (button.dataset.move === "next") aimNext();
     else aim(onward(button), true);
   });

@@ -104,6 +104,7 @@ const DETAILS = {
       .filter(name => job[name]).map(name => [name, job[name]]));
     const pause = () => call("PUT", path, { status: isPaused ? "active" : "inactive" }).then(() => load("jobs", "timeline", "journal"), fail);
     return [nameOf(job), [runButton(job), job.next || job.blockedBy || isPaused ? button(isPaused ? "Resume" : "Pause", pause) : "",
+      button("Delete", () => askToDelete(job)),
       details ? "" : copy(curl("POST", `${home}/__admin/jobs`, { body: wish }))],
       facts(["Runs", capital(job.words)], ...action, ["Time zone", job.timezone],
         ["From", job.startDate && fullText(Date.parse(job.startDate))], ["Until", job.endDate && fullText(Date.parse(job.endDate))],

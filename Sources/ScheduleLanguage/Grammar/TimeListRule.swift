@@ -22,7 +22,7 @@ extension Reader {
             isIntroduced || isAround || correctsHour(index) || isOnlyTime(index)
             || followsDay(index) || precedesDayPart(index)
             || startsList(index)
-        guard let first = try clock(index, allowsBareHour: isExpected) else { return nil }
+        guard let first = try listItem(index, allowsBareHour: isExpected) else { return nil }
         var clocks = [first.clock]
         var next = first.next
         while clocks.count < 24, let (clock, after) = try listedClock(next) {
@@ -30,6 +30,23 @@ extension Reader {
             next = after
         }
         return (try ClockReading.distributed(clocks), next)
+    }
+
+    /// One time. Beside a time around noon, "lunchtime" is not a second one: "lunchtime at 12:30", "1:15 lunchtime".
+    private func listItem(_ index: Int, allowsBareHour: Bool) throws(Refusal) -> ClockFound? {
+        guard let found = try clock(index, allowsBareHour: allowsBareHour) else { return nil }
+        let following = skipping(found.next, "at around")
+        if word(following) == "lunchtime", let time = aroundNoon(found.clock) { return (time, following + 1) }
+        guard word(index) == "lunchtime", let exact = try clock(following, allowsBareHour: following > found.next),
+            number(following) == nil || unit(exact.next) == nil, let time = aroundNoon(exact.clock)
+        else { return found }
+        return (time, exact.next)
+    }
+
+    /// Returns the time if it can be read as one from 11:00 to 14:59.
+    private func aroundNoon(_ clock: WrittenClock) -> WrittenClock? {
+        let time = clock.reading == .exact ? clock : ClockReading.applying(isAfternoon: clock.hour != 11, to: clock)
+        return (11...14).contains(time.hour) ? time : nil
     }
 
     /// "at 9, no, 10"; not "in two hours, no, three"
@@ -148,7 +165,9 @@ extension Reader {
         // "every night at 1, 16 to 27 March"
         if number(place) != nil, place < lastMonth, try dateItem(place) != nil { return nil }
         let isSpelledAt = place > separated
-        guard let found = try clock(place, allowsBareHour: true), number(place) == nil || unit(found.next) == nil else {
+        guard let found = try listItem(place, allowsBareHour: true),
+            number(place) == nil || unit(found.next) == nil
+        else {
             return nil
         }
         // "every day at 2am and also at 2pm on Mondays"

@@ -21,10 +21,17 @@ struct FaultList: ParsableCommand {
             \(fault.name)
               a client sees  \(fault.sees)
               real server    \(fault.there ?? "no known case")
-              switch on      PUT /__admin/faults/\(fault.name) \(example(fault))\(optional(fault, quote: ""))
+              switch on      \(command(fault))\(optional(fault, quote: ""))
 
             """
         }.joined()
+    }
+
+    /// The command with the fault's default parameters. None of them needs quotes in a shell.
+    private static func command(_ fault: FaultEntry) -> String {
+        let defaults = fault.parameters.filter { !$0.value.isNull }
+        let arguments = defaults.map { "\($0.key)=\($0.value.stringValue ?? $0.value.text)" }
+        return (["scheduler0-mock faults on", fault.name] + arguments).joined(separator: " ")
     }
 
     /// The fault's default parameters as JSON, or an empty string if it has none.
