@@ -334,7 +334,7 @@ export interface Fault {
   status?: number;
   /** A string is sent as it is, and any other value as JSON. */
   body?: unknown;
-  headers?: Record<string, string>;
+  headers?: Record<string, string | Date>;
   documented?: boolean;
   /** Whole seconds. */
   retryAfter?: number;

@@ -116,7 +116,8 @@ class World {
     await this.call("POST", `tasks/${encodeURIComponent(requestId)}`, { state, output });
   }
 
-  async outcomes(executor, results, then) {
+  async outcomes(executor, results, then, ...more) {
+    if (more.length) throw new TypeError('outcomes takes its results as one list: outcomes(456, ["failure", "success"])');
     const outcome = (each) => typeof each === "string" ? { result: each } : { ...each, delay: duration(each.delay) };
     await this.call("PUT", `executors/${encodeURIComponent(executor)}/outcomes`, {
       outcomes: [results].flat().map(outcome),
@@ -161,7 +162,12 @@ class World {
   }
 
   async fault(name, parameters = {}) {
-    await this.call("PUT", `faults/${encodeURIComponent(name)}`, parameters);
+    const headers = parameters?.headers;
+    // JSON would drop the entries of a Headers or a Map, and write a date in a form that HTTP does not have.
+    const entries = headers?.entries?.() ?? Object.entries(headers ?? {});
+    const written = [...entries].map(([key, value]) => [key, value?.toUTCString?.() ?? value]);
+    const body = headers ? { ...parameters, headers: Object.fromEntries(written) } : parameters;
+    await this.call("PUT", `faults/${encodeURIComponent(name)}`, body);
   }
 
   async endFaults() {

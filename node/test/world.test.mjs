@@ -301,6 +301,15 @@ test("a request and a delivery have headers and bodies", async (t) => {
   assert.deepEqual((await world.delivery(1)).answer.body, { received: true });
 });
 
+test("a fault's headers may be a Map or a Headers, and may hold a date", async (t) => {
+  const world = await newWorld(t), date = "Thu, 01 Jan 2026 00:00:00 GMT";
+  for (const headers of [{ Expires: new Date(date) }, new Map([["Expires", date]]), new Headers({ Expires: date })]) {
+    await world.fault("status", { headers });
+    assert.equal((await fetch(`${world.url}/api/v1/jobs`)).headers.get("expires"), date);
+  }
+  await assert.rejects(world.outcomes(456, "failure", "success", "failure"), /one list/);
+});
+
 test("tasks move by hand, outcomes replace webhooks, and prompts are stubbed", async (t) => {
   const world = await newWorld(t);
   await world.tasks("after", 1000);

@@ -1,6 +1,7 @@
 """Calls of the control API, and Python values as their JSON. Safe to use from threads and forked processes."""
 
 import json
+import math
 from datetime import date, datetime, timedelta, timezone
 from http.client import HTTPException
 from typing import Any, Callable, Dict, Mapping, Optional, Union
@@ -91,6 +92,15 @@ def as_json(value: Any) -> Any:
     if isinstance(value, (list, tuple)):
         return [as_json(member) for member in value]
     return value
+
+
+def header_value(value: Any) -> Any:
+    """A date or a duration as HTTP writes it, for example in Retry-After. A date without a zone is in UTC."""
+    if isinstance(value, datetime):
+        from email.utils import format_datetime
+
+        return format_datetime(value.replace(tzinfo=value.tzinfo or timezone.utc).astimezone(timezone.utc), usegmt=True)
+    return math.ceil(value.total_seconds()) if isinstance(value, timedelta) else value
 
 
 def rfc3339(instant: Instant) -> str:

@@ -292,6 +292,8 @@ class World:
 
     def fault(self, name: str, **parameters: Any) -> Fault:
         """Switches a fault of the catalogue on: `fault("status", status=503, times=1, where={"path": "/jobs"})`."""
+        if isinstance(parameters.get("headers"), Mapping):
+            parameters["headers"] = {key: control.header_value(value) for key, value in parameters["headers"].items()}
         return read(Fault, self.call("PUT", f"faults/{_segment(name)}", members(parameters)))
 
     def faults(self) -> List[Fault]:

@@ -46,6 +46,12 @@ def test_an_unknown_id_deletes_nothing(world, cli, unknown, message):
     assert ids(world) == before
 
 
+def test_a_misspelt_world_is_not_created(cli):
+    with Server() as server:
+        result = cli("delete", 1, "--world", "typo", "--url", server.url)
+    assert result.returncode == 2 and "the world 'typo' does not exist; no job was deleted" in result.stderr
+
+
 @pytest.mark.parametrize("profile", ["documented", "server"])
 def test_the_effect_is_that_of_the_delete_of_the_api(profile):
     with Server(now=NOW, profile=profile) as server:

@@ -20,6 +20,9 @@ def test_a_restart_is_no_reason_to_replace_a_recording(cli, tmp_path, clock):
         cli("save", file.name, "--url", server.url, check=True)
     good = file.read_text()
     with Server(**options) as server:
+        assert cli("resend", 1, "--url", server.url).returncode == 2
+        server.world().call("POST", "clock/advance", {"by": "PT1H", "dryRun": True})
+        server.world().call("POST", "sentence", {"text": "daily"})
         refused = cli("save", file.name, "--url", server.url)
         assert (refused.returncode, file.read_text()) == (2, good)
         assert "nothing has happened in this world since it was started" in refused.stderr

@@ -3,9 +3,11 @@
 import json
 import os
 import re
+from datetime import datetime, timedelta
 
 import pytest
 import requests
+from support.checkout import ROOT
 from support.client_packages import run, samples
 from support.login import LOGIN
 
@@ -80,11 +82,45 @@ def test_the_runs_faults_survive_a_reset_beside_the_tests_own(pytester, monkeypa
                 assert sorted(faults) == ["new-field", "slow", "status"]
                 assert (faults["slow"]["delay"], faults["status"]["status"]) == ("PT0.001S", 429)
                 scheduler0_mock.reset()
+            for change in (scheduler0_mock.end_faults, lambda: scheduler0_mock.load({"extends": "full"})):
+                change()
+                assert sorted(each.name for each in scheduler0_mock.faults()) == ["new-field", "slow", "status"]
     """)
     with Server() as server:
         monkeypatch.setenv("SCHEDULER0_MOCK_FAULTS", "status,new-field,slow")
         for options in ([], [f"--scheduler0-mock-url={server.url}"]):
             pytester.runpytest_subprocess(*options).assert_outcomes(passed=1)
+
+
+def test_standing_faults_hide_no_finding_of_the_sweep(pytester, monkeypatch):
+    pytester.makepyfile(app="""
+        import requests
+        from support.calls import JOB, api
+
+        def create(world):
+            for _ in range(2):
+                try:
+                    return api(world, "POST", "/api/v1/jobs", [{**JOB, "createdBy": "me"}]).raise_for_status()
+                except requests.ConnectionError:
+                    continue
+    """, test_app="""
+        import app
+
+        def test_create(scheduler0_mock):
+            app.create(scheduler0_mock)
+            assert len(scheduler0_mock.jobs()) == 1
+    """)
+    monkeypatch.setenv("PYTHONPATH", f"{ROOT}/IntegrationTests/e2e", prepend=os.pathsep)
+    monkeypatch.setenv("SCHEDULER0_MOCK_FAULTS", "precise-dates,new-field")
+    result = pytester.runpytest_subprocess("--scheduler0-mock-sweep")
+    assert result.ret == 1 and "response-lost" in result.stdout.str()
+    assert "sets its own faults" not in result.stdout.str()
+
+
+def test_dates_and_durations_in_headers_have_the_form_of_http(scheduler0_mock):
+    scheduler0_mock.fault("status", headers={"Expires": datetime(2026, 1, 1), "Retry-After": timedelta(seconds=2)})
+    headers = requests.get(f"{scheduler0_mock.url}/api/v1/jobs", headers=LOGIN, timeout=60).headers
+    assert (headers["Expires"], headers["Retry-After"]) == ("Thu, 01 Jan 2026 00:00:00 GMT", "2")
 
 
 def test_a_client_without_a_package_has_the_faults_in_every_world(cli):

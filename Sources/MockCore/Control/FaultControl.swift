@@ -18,6 +18,16 @@ package enum FaultControl {
         return ControlResponse.json(fault.json(at: request.engine.clock.latest))
     }
 
+    package static func addStandingFaults(_ request: ControlRequest) throws -> HTTPResponse {
+        let world = request.world
+        try world.mustNotAdvance()
+        let names = request.body.json["standing"]?.arrayValue?.compactMap(\.stringValue) ?? []
+        try FaultEntry.check(names: names)
+        for name in names where !world.options.faults.contains(name) { world.options.faults.append(name) }
+        try change(request, keepsStanding: true) { _ in false }
+        return ControlResponse.done
+    }
+
     package static func endFault(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
         guard request.engine.faults.active.contains(where: { $0.name == request.name }) else {
@@ -30,13 +40,14 @@ package enum FaultControl {
 
     package static func endFaults(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
-        try change(request) { _ in true }
+        try change(request, keepsStanding: true) { _ in true }
         return ControlResponse.done
     }
 
     /// Changes and stores the faults. An untouched world stays untouched, so setting its clock still reloads the seed.
     static func change(
-        _ request: ControlRequest, adding new: ActiveFault? = nil, removing isRemoved: (ActiveFault) -> Bool
+        _ request: ControlRequest, adding new: ActiveFault? = nil, keepsStanding: Bool = false,
+        removing isRemoved: (ActiveFault) -> Bool
     ) throws {
         let isUntouched = request.world.isUntouched
         let before = request.engine.faults
@@ -49,6 +60,7 @@ package enum FaultControl {
         do {
             try request.transaction { db in
                 try Raft(engine: request.engine, db: db).keepElections(of: ended)
+                if keepsStanding { try request.world.switchOnStandingFaults(db) }
                 try request.engine.keepFaults(db)
             }
         } catch {

@@ -67,11 +67,15 @@ public struct FaultEntry: Sendable {
     /// The names in a list, which commas or white space separate. Each must be in the catalogue.
     package static func names(in list: String) throws(ControlError) -> [String] {
         let names = list.split { $0 == "," || $0.isWhitespace }.map(String.init)
+        try check(names: names)
+        return names
+    }
+
+    static func check(names: [String]) throws(ControlError) {
         for name in names where named(name) == nil {
             let guess = Spelling.nearest(to: name, among: all.map(\.name)).map { "did you mean \($0)? " } ?? ""
             throw .body("unknown fault \"\(name)\"", hint: "\(guess)scheduler0-mock faults lists them")
         }
-        return names
     }
 
     var json: JSON {

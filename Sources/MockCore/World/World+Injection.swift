@@ -37,7 +37,13 @@ extension World {
 
     package var hasAppliedInjection: Bool { injected?.applied ?? 0 > 0 }
 
-    package var hasOtherFaults: Bool { engine.faults.active.contains { $0.name != Self.injectedName } }
+    /// Standing faults that only reword a successful response do not count, because they stage no failure.
+    package var hasOtherFaults: Bool {
+        engine.faults.active.contains { fault in
+            fault.name != Self.injectedName
+                && !(options.faults.contains(fault.name) && fault.effect is NewerResponseFault)
+        }
+    }
 
     /// Switches on extra quirks without storing them. A quirk that the user has switched off stays off.
     package func injectQuirks(_ quirks: Set<Quirk>) {

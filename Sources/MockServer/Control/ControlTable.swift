@@ -63,6 +63,7 @@ enum ControlTable {
         "listFaults": .init(.core(FaultControl.listFaults)),
         "listFaultCatalogue": .init(.core(FaultControl.listFaultCatalogue), isRecorded: false),
         "setFault": .init(.core(FaultControl.setFault), event: "fault"),
+        "addStandingFaults": .init(.core(FaultControl.addStandingFaults), event: "fault"),
         "endFault": .init(.core(FaultControl.endFault), event: "fault"),
         "endFaults": .init(.core(FaultControl.endFaults), event: "fault"),
         "getClusterState": .init(.core(ClusterControl.getClusterState)),

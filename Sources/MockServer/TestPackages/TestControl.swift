@@ -31,7 +31,7 @@ enum TestControl {
             let response = await run(calls, in: world)
             world.sweep.endSetUp()
             guard response.status < 400 else { return response }
-            return await finish(setUp, seedFollows: body.flag("seedFollows"), in: world)
+            return await finish(setUp, with: body.flag("seedFollows") ? [] : setUp.lastCalls, in: world)
         }
         if worlds.loadsSeedQuickly, await world.withTurn({ $0.world.awaitsSeed }) { return await work() }
         return await LongWork.run(work)
@@ -53,9 +53,7 @@ enum TestControl {
         let load = try ControlDocument.builtIn.read(request)
         return await LongWork.run {
             let earlier = await faultNames(in: world)
-            let response = await run([load], in: world)
-            guard response.status < 400 else { return response }
-            return await finish(setUp, faultsBeforeOwnSeed: earlier, in: world)
+            return await finish(setUp, with: [load] + setUp.lastCalls, faultsBeforeOwnSeed: earlier, in: world)
         }
     }
 
@@ -90,14 +88,13 @@ enum TestControl {
 
     /// Makes the remaining calls of a set-up, and responds with what a package needs.
     private static func finish(
-        _ setUp: TestSetUp, seedFollows: Bool = false, faultsBeforeOwnSeed: [String]? = nil, in world: ServedWorld
+        _ setUp: TestSetUp, with calls: [ControlCall], faultsBeforeOwnSeed: [String]? = nil, in world: ServedWorld
     ) async -> HTTPResponse {
         do {
             let readLogin = try ControlDocument.builtIn.call("GET", "/login", validBody: nil)
-            let (calls, faults) = seedFollows ? ([], []) : try setUp.lastCalls(besides: await faultNames(in: world))
             let response = await run(calls + [readLogin], in: world)
             guard response.status < 400, case .json(let login) = response.body else { return response }
-            if !faults.isEmpty { await world.withTurn { $0.world.excuse(faults: faults) } }
+            if !setUp.optionalFaults.isEmpty { await world.withTurn { $0.world.excuse(faults: setUp.optionalFaults) } }
             var texts = setUp.warnings
             if let faultsBeforeOwnSeed { texts += await warningsOfSeed(in: world, replacing: faultsBeforeOwnSeed) }
             let warnings = TestSummary.printableList(texts)

@@ -119,7 +119,7 @@ struct TestEnvironment: Sendable {
         let allowed = hosts.entries.map { "allows \($0.joined(separator: ","))" } ?? "has no such list"
         let option = "--webhook-hosts '\((wanted.entries ?? []).joined(separator: ","))'"
         throw ControlError(
-            status: 409, error: "\(name): the tests limit their webhook hosts, but their server \(allowed)",
+            status: 409, error: "the tests limit their webhook hosts, but their server \(allowed)",
             hint: exec == nil
                 ? "a server reads the list when it starts; start it with \(option), or set the variable before the run"
                 : "give \(option) to `scheduler0-mock exec` or `sweep`")

@@ -24,10 +24,11 @@ struct TestSetUp: Sendable {
     private(set) var clockIsDefault: Bool
     /// The variant that the test always runs under.
     let variant: Variant?
+    /// The calls that switch the faults and the variant on. They come after the test's seed, which would undo them.
+    private(set) var lastCalls: [ControlCall] = []
     private(set) var warnings: [String]
-    /// The parameters of the faults among the options, by name.
-    private let ownFaults: JSONObject
-    private let faultsOfRun: [String]
+    /// The faults among the options. Many tests may share them, so they need not take effect.
+    let optionalFaults: [String]
     private let isCounted: Bool
 
     /// Whether the test is told of set-up that never took effect.
@@ -45,8 +46,7 @@ struct TestSetUp: Sendable {
         defaults = body.json["defaults"] ?? [:]
         clock = body.json["clock"]
         clockIsDefault = body.flag("clockIsDefault")
-        ownFaults = options["faults"]?.objectValue ?? [:]
-        faultsOfRun = try environment.faults()
+        optionalFaults = options["faults"]?.objectValue?.keys ?? []
         isCounted = body.flag("counted")
 
         strictMode.acceptedDifferences += body.json.strings("acceptDifferences")
@@ -57,8 +57,8 @@ struct TestSetUp: Sendable {
         defaults = SettingsLayers.resolve([["apiLevel": .string(level)], defaults])
         if clock == nil { chooseClock(options, under: try variant ?? Self.variant(in: body.json["sweep"] ?? [:])) }
         checkAcceptedCauses(options.strings("accept"))
-        // A wrong parameter must fail the set-up before it creates a world.
-        _ = try lastCalls(besides: [])
+        lastCalls = try Self.calls(
+            standing: environment.faults(), faults: options["faults"]?.objectValue ?? [:], variant: variant)
     }
 
     private mutating func chooseClock(_ options: JSON, under variant: Variant?) {
@@ -93,19 +93,17 @@ struct TestSetUp: Sendable {
         }
     }
 
-    /// The calls that switch the faults and the variant on. They come after the test's seed, which would undo them.
-    ///
-    /// - Parameter seeded: The names of the seed's faults. Like the test's own, they override those of the run.
-    /// - Returns: Also the names of the faults. Many tests may share them, so they need not take effect.
-    func lastCalls(besides seeded: [String]) throws -> (calls: [ControlCall], faults: [String]) {
-        var faults = ownFaults
-        for name in faultsOfRun where !faults.keys.contains(name) && !seeded.contains(name) { faults.append(name, [:]) }
+    private static func calls(standing: [String], faults: JSONObject, variant: Variant?) throws -> [ControlCall] {
         let document = try ControlDocument.builtIn
         var calls = try faults.map { name, parameters in
             let path = "/faults/\(PercentEncoding.segment(name))"
             return try document.read(HTTPRequest(method: "PUT", path: path, body: parameters.serialized()))
         }
+        if !standing.isEmpty {
+            let body: JSON = ["standing": .array(standing.map(JSON.string))]
+            calls.append(try document.call("POST", "/faults", validBody: body))
+        }
         if let variant { calls.append(try document.call("PUT", "/sweep", validBody: ["variant": .string(variant.id)])) }
-        return (calls, faults.keys)
+        return calls
     }
 }

@@ -14,7 +14,7 @@ struct DeleteCommand: ParsableCommand {
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let client = try remote.connect()
+        let client = try remote.connect(refusingNewWorld: "no job was deleted")
         var ids: [Remote.JobID] = []
         for job in jobs {
             let id = try client.call("GET", "\(Self.path(job))/schedule").required("jobId", as: Remote.JobID.self)

@@ -40,7 +40,7 @@ struct SaveCommand: ParsableCommand {
                     + Self.remedy + otherName)
         }
         let old: JSON? = replacesFile ? try? InputFile(path: output.path, kind: .recording).json() : .none
-        if let old, Self.isEmpty(recording.json), Self.wouldLose(old, to: recording.json) {
+        if let old, RecordedActivity(recording.json).isPoorer(than: RecordedActivity(old)) {
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: nothing has happened in this world since it was started or reset. "
                     + "Check --url and --world, or choose another name.")
@@ -64,33 +64,6 @@ struct SaveCommand: ParsableCommand {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
         if let problem { client.note("\(problem). \(Self.remedy)") }
-    }
-
-    /// Health checks and reads of the control API do not count, because commands and the web UI make them in any world.
-    /// This takes JSON, because the file that would be replaced may hold anything.
-    private static func isEmpty(_ recording: JSON) -> Bool {
-        guard recording["start"]?["omittedSteps"] == .none else { return false }
-        return stepsAfterOpening(of: recording).allSatisfy { step in
-            guard let request = step["request"], request["method"] == "GET" else { return false }
-            return step["kind"] == "control" || request["path"] == "/api/v1/healthcheck"
-        }
-    }
-
-    /// A world that resumes a database begins with a tick, and with the webhooks of the runs that were still due.
-    private static func stepsAfterOpening(of recording: JSON) -> ArraySlice<JSON> {
-        let steps = recording["steps"]?.arrayValue ?? []
-        guard hasCheckpoint(recording), let first = steps.first, first["kind"] == "tick",
-            first["wall"] == recording["start"]?["wall"]
-        else { return steps[...] }
-        return steps.dropFirst().drop { $0["kind"] == "webhook" }
-    }
-
-    private static func hasCheckpoint(_ recording: JSON) -> Bool { recording["start"]?["checkpoint"] != .none }
-
-    /// Whether the old recording has steps, or the only copy of a database's state.
-    private static func wouldLose(_ old: JSON, to empty: JSON) -> Bool {
-        let opensDatabase = stepsAfterOpening(of: old).startIndex > 0
-        return !isEmpty(old) || opensDatabase && !hasCheckpoint(empty)
     }
 
     private func write(_ text: String) throws(CommandFailure) {

@@ -78,8 +78,9 @@ struct FaultList: ParsableCommand {
         switches them all off. An affected response has the header `X-Mock-Fault`, and the request and delivery logs name
         the fault. Snapshots, state documents and seed files store faults in a `faults` list, in the format `GET` returns.
 
-        `SCHEDULER0_MOCK_FAULTS=precise-dates,new-field`, or a server's `--faults`, switches faults on with their defaults in
-        every world, also after a reset or with another seed. A fault of the same name in the test or its seed wins.
+        `SCHEDULER0_MOCK_FAULTS=precise-dates,new-field`, or a server's `--faults`, names *standing* faults. They are on in
+        every test's world, whatever its seed, also after a reset or `DELETE faults`. A fault of the same name in the test or its
+        seed wins. The sweep takes any but those two for the test's own, and then [plans few variants](sweep-reference.md).
 
         The last column of the tables below was read in the real server's source code or inferred from it, not measured
         ([evidence](evidence/server-behaviour.md#14-edge-cases)).

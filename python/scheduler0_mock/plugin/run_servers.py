@@ -14,7 +14,7 @@ from typing import Any, Optional
 import pytest
 
 from ..control import query
-from ..errors import MockError
+from ..errors import MockError, ServerError
 from ..files import real_files
 from ..receivers.threads import start_thread
 from ..server import FAULTS_VARIABLE, Server, is_ours
@@ -79,9 +79,12 @@ class RunServers:
         server._observer = self
         try:
             return server.start()
-        except MockError:
+        except MockError as error:
             self.own = None
             server.stop()
+            if "--faults" in str(error):
+                subject = f"{FAULTS_VARIABLE} is passed as --faults, which needs scheduler0-mock 0.11.0 or later"
+                raise ServerError(f"{subject} and names of its catalogue: {error}") from None
             raise
 
     def _temporary_folder(self) -> str:
