@@ -17,7 +17,7 @@ from .event_loops import BackgroundLoop, Loop, close_idle, current_loop, new_loo
 from .handling import HANDLING, Handling, Response
 from .lifespans import Lifespan, running_lifespan
 from .targets import Target
-from .threads import Event
+from .threads import new_event
 from .waiters import WaitEnded, Waiter, settle
 
 __tracebackhide__ = True
@@ -148,7 +148,7 @@ class Dispatcher:
                     raise
 
         task: Future[asyncio.Task[None]] = Future()
-        started = Event()
+        started = new_event()
         task.add_done_callback(lambda _: started.set())
         loop.call_soon_threadsafe(settle, task, lambda: asyncio.ensure_future(run()))
         # A synchronous call of the API, such as a test invocation, may block the loop until this webhook is handled.

@@ -7,7 +7,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-from .threads import Event
+from .threads import new_event
 
 Headers = list[tuple[str, str]]
 
@@ -67,7 +67,7 @@ class Handling:
         self.lacks_lifespan = False
         #: This future completes when the handler has finished or timed out, so that nothing need wait for it.
         self.released: Future[None] = Future()
-        self._responded = Event()
+        self._responded = new_event()
 
     @property
     def is_responded(self) -> bool:

@@ -4,7 +4,7 @@ import socket
 import threading
 from collections.abc import Callable
 
-Event = threading.Event
+_Event, _Condition, _Lock = threading.Event, threading.Condition, threading.Lock
 
 
 class _Thread(threading.Thread):
@@ -20,10 +20,17 @@ def has_green_threads() -> bool:
     return socket.socket.__module__.startswith(("gevent", "eventlet"))
 
 
+def new_event() -> threading.Event:
+    event = _Event()
+    if threading.Lock is not _Lock and not has_green_threads():
+        vars(event)["_cond"] = _Condition(_Lock())  # With a mock for its lock, `wait` can miss a `set` and hang.
+    return event
+
+
 def start_thread(purpose: str, work: Callable[..., object], *arguments: object) -> threading.Thread:
     kind = threading.Thread if has_green_threads() else _Thread
     thread = kind(target=work, args=arguments, name=f"scheduler0-mock {purpose}", daemon=True)
-    if kind is _Thread and threading.Event is not Event:
-        vars(thread)["_started"] = Event()  # With a mock here, the thread would seem to have started already.
+    if kind is _Thread and (threading.Event is not _Event or threading.Lock is not _Lock):
+        vars(thread)["_started"] = new_event()  # With a mock here, the thread would seem to have started already.
     thread.start()
     return thread
