@@ -85,3 +85,11 @@ class ButtonTests(InBrowser):
             self.assertEqual(self.now(), f"2026-01-01T{time}:00:00Z")
         self.clicks(page, page.locator("[data-move=next]"), 3)
         expect(page.locator("#date")).to_have_text("Sunday 4 January 2026")
+
+    def test_clicks_during_a_slow_advance_add_up(self):
+        self.world.call("PUT", "faults/webhook-slow", {"delay": "PT1S"})
+        page = self.live()
+        box = page.locator("[data-move=P1D]").bounding_box()
+        for _ in range(3):
+            page.mouse.click(box["x"] + 5, box["y"] + 5)
+        expect(page.locator("#date")).to_have_text("Sunday 4 January 2026")

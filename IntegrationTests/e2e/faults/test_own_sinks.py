@@ -70,8 +70,8 @@ def test_a_scripted_delay_has_one_result_by_every_way(scheduler0_mock, cli, url,
     world.call("POST", "deliveries/1/send")
     call(world.url, "POST", f"/api/v1/executors/{world.jobs()[0].executor_id}/test-invoke", {})
     assert [each.outcome for each in world.deliveries()] == [outcome] * 4
-    received = world.sink("a").received()
-    assert [each.headers.get("authorization") for each in received] == ["Basic bWU6aHVzaA==" if "login" in url else None] * 4
+    logins = [each.headers.get("authorization") for each in world.sink("a").received()]
+    assert logins == ["Basic bWU6aHVzaA==" if "login" in url else None] * 4
     assert_replays(world, cli)
 
 

@@ -24,8 +24,8 @@ PAGES = {"python": "python.md", "go": "go-and-node.md", "node": "go-and-node.md"
 #: The calls that not every package has. The others use an argument, a property or `call` instead.
 NOT_EVERYWHERE = """
     advance_async advanceTo AdvanceWithWorkers AdvanceToWithWorkers api begin ca_file client clock deliver deliver_to
-    deliverRequests DeliverWithSecret differences environment faults For load reset schedule settings snapshot state tick
-    unfreeze upcoming
+    deliverRequests DeliverWithSecret differences environment faults For load reset schedule settings snapshot state
+    tick unfreeze upcoming
 """
 
 

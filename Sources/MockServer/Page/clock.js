@@ -46,7 +46,7 @@ function drawClock() {
   put($("mode").options[2], `${clock.mode === "ticking" ? clock.rate : 60}× as fast`);
   if (document.activeElement !== $("mode")) $("mode").value = clock.mode;
   for (const control of $("buttons").children) {
-    control.disabled = !online || !!moving || control.dataset.move === "next" && !clock.nextDue;
+    control.disabled = !online || !!moving && !(seriesTimer && control.dataset.move) || control.dataset.move === "next" && !clock.nextDue;
   }
   const next = clock.nextDue && Date.parse(clock.nextDue), target = aim ? aim.at : moving ? moving.to : next;
   document.body.classList.toggle("choosing", !!(aim || moving));
@@ -165,7 +165,7 @@ function drawSayText() {
   if (facts.every((fact, i) => fact === saying[i])) return;  // a button that is drawn anew loses the click
   saying = facts;
   const act = (words, key, onclick, kind = "act") => h("button", { class: kind, onclick }, words, key && h("kbd", {}, key));
-  if (moving) say.replaceChildren(act("Stop here", "", () => call("DELETE", "clock/advance").catch(fail)));
+  if (moving) say.replaceChildren(act("Stop here", "", () => { stepsToMove.splice(1); call("DELETE", "clock/advance").catch(fail); }));
   else if (aim?.held) say.replaceChildren(
     h("span", { class: "sum" }, `${aim.total === undefined ? "…" : many(aim.total, "run")} until ${when(aim.at)}`),
     act("Move the clock", "↵", () => move(), "main"), act("Cancel", "Esc", letGo));
@@ -181,9 +181,11 @@ function onward(button) {
   const from = state.aim?.held ? state.aim.at : now(), days = { P1D: 1, P7D: 7 }[button.dataset.move];
   return days ? fromLocal(+local(from) + days * DAY) : from + HOUR;    // a day on is the same time of day, also across summer time
 }
-let stepsToMove = [];
-/** Clicks that arrive during a step wait for it, because each step begins where the last one ended. */
+let stepsToMove = [], seriesTimer = 0;
+/** The buttons stay enabled for a second after a click. A step waits for the last one, because it begins at its end. */
 async function moveBy(button, steps) {
+  clearTimeout(seriesTimer);
+  seriesTimer = setTimeout(() => { seriesTimer = 0; drawClock(); }, 1000);
   const isMoving = stepsToMove.length > 0;
   stepsToMove.push(...Array(steps).fill(button));
   if (isMoving) return;

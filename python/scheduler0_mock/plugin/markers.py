@@ -43,7 +43,7 @@ def _of_own_parameters(item: Any) -> list[pytest.Mark]:
             position = next((index for index, each in enumerate(unexplained) if each is marker), None)
             if position is not None:
                 del unexplained[position]
-    markers = []
+    markers: list[pytest.Mark] = []
     for names, rows in _tables(item.own_markers):
         if isinstance(rows, Iterator):  # pytest has used it up, so its markers are those that no other table has.
             return unexplained

@@ -36,7 +36,7 @@ OPTIONS = {
     "token": "the admin token of that server",
     "binary": "the server executable to use instead of the bundled one",
     "tls": "serve HTTPS: a world's url is https://, client() trusts it, and ca_file is for other clients",
-    "webhook_hosts": "send webhooks only to this machine and these hosts; localhost allows no other (default: any host)",
+    "webhook_hosts": "send webhooks only to this machine and these hosts; localhost allows no other (default: any)",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
@@ -249,7 +249,7 @@ def limit_webhook_hosts(config: pytest.Config) -> None:
         from ..server import Server
 
         if not as_list(hosts):
-            raise pytest.UsageError("scheduler0_mock_webhook_hosts: the list is empty; localhost allows only this machine")
+            raise pytest.UsageError("scheduler0_mock_webhook_hosts: the list is empty; localhost allows no other host")
         patch = pytest.MonkeyPatch()
         patch.setattr(Server, "_webhook_hosts", ",".join(as_list(hosts)))
         config.add_cleanup(patch.undo)
