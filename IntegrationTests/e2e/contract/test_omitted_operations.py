@@ -1,10 +1,11 @@
 """What a team's document leaves out excuses neither a lost core route nor a missing login check."""
 
+import json
 import re
 from dataclasses import replace
 
 import pytest
-from support.cluster_stand_in import LOGIN, OPERATOR, Response, envelope, mock, run
+from support.cluster_stand_in import LOGIN, OPERATOR, Response, envelope, gateway, mock, run
 from support.document_runs import UNROUTED, outcomes, runner, without
 from support.other_documents import UNUSED_ID, add_operation, is_for, operations, our_document
 
@@ -132,12 +133,60 @@ def test_an_open_operation_is_found_behind_a_router_that_uses_its_status(contrac
     assert failed == {"addAccountTokens", "listAIModels", "dumpJobQueues", "listFeatures"}, result.text
 
 
-def test_one_failure_of_a_gateway_does_not_show_that_an_operation_is_absent(contract):
-    route, failures = "GET /accounts/{id}/tokens", [page(502)]
+def hang_up():
+    raise ConnectionError
+
+
+@pytest.mark.parametrize("route, failure", [("GET /accounts/{id}/tokens", lambda: page(502)), (TOKENS, hang_up)])
+def test_one_failure_of_a_gateway_does_not_show_that_an_operation_is_absent(contract, route, failure):
+    failures = [failure]
     result = contract(
         without(route), "--only", "authentication", routes=[route], login="plain key",
-        handler=lambda request, url: failures.pop() if failures else as_operator(request, url))
-    assert result.code == 1 and outcomes(result)["getAccountTokens needs a credential"] == "failed", result.text
+        handler=lambda request, url: failures.pop()() if failures else as_operator(request, url))
+    (failed,) = [name for name, outcome in outcomes(result).items() if outcome == "failed"]
+    assert result.code == 1 and failed.endswith("AccountTokens needs a credential"), result.text
+
+
+@pytest.mark.parametrize("checks_login, without_caller, message", [
+    (False, UNUSED_ID, "account doesn't exist"), (False, "abc", "not found"), (True, "abc", "not found"),
+])
+def test_an_open_write_is_found_without_changing_the_users_account(contract, checks_login, without_caller, message):
+    """The handler takes a malformed ID for the caller's account."""
+    def handler(request, url):
+        if checks_login and "X-API-Key" not in request.headers:
+            return request.send(url)
+        target = request.target.replace("abc", request.headers.get("X-Account-ID", without_caller))
+        return envelope(404, message) if UNUSED_ID in target else as_operator(replace(request, target=target), url)
+
+    route = "PUT /accounts/{id}/features/all"
+    result = contract(
+        without(route), "--only", "authentication,scopes", routes=[route], handler=handler, login="plain key")
+    assert result.code == 1 and re.search(r"^1\. BREACH .*addAllFeaturesToAccount", result.text, re.M), result.text
+    assert not [each for each in result.sent if UNUSED_ID not in each.path and "X-Account-ID" in each.headers]
+
+
+@pytest.mark.parametrize("response", [envelope(403, "blocked"), envelope(404, "blocked"), page(503)])
+def test_a_blocked_write_gets_no_login_but_that_of_each_check(contract, response):
+    result = contract(
+        without(TOKENS), "--only", "authentication,scopes", routes=[TOKENS], handler=lambda *_: response,
+        login="plain key")
+    assert result.code == 0, result.text
+    keys = [each.headers["X-API-Key"] for each in result.sent if "X-API-Key" in each.headers]
+    assert len(keys) == len(set(keys)) == 3
+
+
+def test_a_server_that_stops_at_an_omitted_operation_ends_the_run(tmp_path):
+    def respond(request):
+        has_stopped = any(each.path.startswith("/cluster/dump/") for each in front.requests)
+        return hang_up() if has_stopped else request.send(url)
+
+    dumps = [f"GET {path}" for path in our_document()["paths"] if path.startswith("/cluster/dump/")]
+    (tmp_path / "own.json").write_text(json.dumps(without(*dumps)))
+    options = ["--openapi", tmp_path / "own.json", "--baseline", tmp_path / "accepted.json", "--write-baseline"]
+    with mock(no_admin=True) as url, gateway(respond) as front:
+        result = run("contract", "--base-url", front.url, *OPERATOR, "--only", "authentication", *options)
+    assert result.returncode != 0 and "stopped responding" in result.stdout, result.stdout + result.stderr
+    assert not (tmp_path / "accepted.json").exists()
 
 
 def test_an_open_operation_is_found_whatever_the_document_says_of_it(contract):
@@ -177,6 +226,24 @@ def test_a_nested_read_may_refuse_an_unknown_account_for_its_unknown_row(contrac
     result = contract(
         document, "--only", "account-header", "--profile", "server", routes=[route], handler=handler, profile="server")
     assert result.code == code, result.text
+
+
+@pytest.mark.parametrize("route, parameter, at_home, code", [
+    ("GET /report", "day", 200, 1), ("GET /reports/{day}", None, 200, 1), ("GET /report", "template", 404, 0),
+    ("GET /report", "projectId", 200, 0),
+])
+def test_a_read_may_return_404_for_an_unknown_account_only_if_it_names_a_row(contract, route, parameter, at_home, code):
+    def handler(request, _):
+        account = request.headers.get("X-Account-ID", "")
+        if not account.isdigit():
+            return envelope(400, "x-account-id header is required")
+        return envelope(404 if account in ("0", UNUSED_ID) else at_home, {})
+
+    document = our_document()
+    operation = add_operation(document, route, "getReport", scope="read")
+    operation["parameters"] += [{"name": parameter, "in": "query", "required": True}] * bool(parameter)
+    result = contract(document, "--only", "account-header", routes=[route], handler=handler)
+    assert result.code == code and ("BREACH getReport with" in result.text) == bool(code), result.text
 
 
 @pytest.mark.parametrize("login, has_feature, reason", [

@@ -24,15 +24,19 @@ def busy(second):
     return envelope(200, [{"jobId": second, "executionTime": date(second + 3).isoformat()}])
 
 
-def against(schedule_queue, *command, version=2, too_fast=None):
+def against(schedule_queue, *command, version=2, too_fast=None, login=OPERATOR, failures=()):
     """Runs a command on a node whose clock gains 50 s after each reading. Returns the seconds of the writes too.
 
-    During the wait, a request that follows another within half a second gets the status `too_fast`.
+    During the wait, a request that follows another within half a second gets the status `too_fast`. Each path
+    in `failures` gets one 503.
     """
-    second, writes, next_turn = 0, [], 0
+    second, writes, next_turn, failures = 0, [], 0, list(failures)
 
     def respond(request):
         nonlocal second, next_turn
+        if request.path in failures:
+            failures.remove(request.path)
+            return envelope(503, "peer cannot accept requests")
         if too_fast and not writes and request.path.startswith("/cluster/"):
             if time.monotonic() < next_turn:
                 return envelope(too_fast, "slow down")
@@ -49,7 +53,7 @@ def against(schedule_queue, *command, version=2, too_fast=None):
         return response
 
     with mock(no_admin=True) as url, gateway(respond) as front:
-        return run(*command, "--base-url", front.url, *OPERATOR, "--timeout", 20), writes
+        return run(*command, "--base-url", front.url, *login, "--timeout", 20), writes
 
 
 def test_the_first_write_comes_when_the_node_is_quiet():
@@ -65,6 +69,13 @@ def test_a_run_that_gives_up_has_written_nothing(tmp_path, command):
     assert (result.returncode, writes) == (2, [])
     assert "not quiet within 90 s" in result.stderr and '"running-jobs-are-requeued": false' in result.stderr
     assert "--may-harm" not in result.stderr
+
+
+@pytest.mark.parametrize(
+    "failures", [["/cluster/list-nodes"], ["/credentials", "/projects", "/cluster/list-nodes", "/accounts/123"]])
+def test_an_admin_key_keeps_its_protection_after_a_passing_503(failures):
+    result, writes = against(busy, *CONTRACT, login=KEY, failures=failures)
+    assert (result.returncode, writes) == (2, []) and "may run only once" in result.stderr
 
 
 def test_may_harm_warns_and_goes_on():

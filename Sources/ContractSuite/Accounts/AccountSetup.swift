@@ -17,6 +17,13 @@ struct AccountSetup: Sendable {
 
     func callers(_ client: Scheduler0, isAdmin: Bool) async throws -> Callers {
         guard isAdmin else { return try await guest(client) }
+        if await isDeniedByGateway(client) {
+            var callers = try await guest(client)
+            // The checks expect a key without the scope admin.
+            callers.home = try await caller(client, callers.home.account, Self.workingScopes)
+            recorder.change { $0.notes.append("a gateway denies /cluster, so the key's scope admin was not used") }
+            return callers
+        }
         let usesUpQuotas =
             try recorder.permissions.allow(.cluster)
             && Scenarios.chosen(by: options).contains { $0.name == QuotaScenario.scenario.name }
@@ -31,6 +38,18 @@ struct AccountSetup: Sendable {
         return Callers(
             home: home, other: other, admin: client.authenticated(by: client.authentication, account: homeID),
             login: target.operatorLogin, scoped: scoped, accounts: accounts)
+    }
+
+    /// Whether a key gets a 403 for a documented `/cluster`, as does a request without a login. The access checks report
+    /// that, and every check that needs admin rights would only repeat it.
+    private func isDeniedByGateway(_ client: Scheduler0) async -> Bool {
+        guard target.operatorLogin == nil, recorder.operations["listNodes"]?.isOmitted == false else { return false }
+        for caller in [RawCaller.client(client), .nobody] {
+            let request = TransportRequest(
+                method: "GET", url: "\(client.baseURL)/api/v1/cluster/list-nodes", headers: caller.headers)
+            guard await recorder.tryRoute(request, timeout: options.timeout)?.status == 403 else { return false }
+        }
+        return true
     }
 
     /// The account to work in: one of the suite's own if it may create accounts, otherwise the given one.
@@ -54,11 +73,18 @@ struct AccountSetup: Sendable {
         return (nil, account)
     }
 
-    /// The real server lets even an admin key into no account but its own.
+    /// The real server lets even an admin key into no account but its own, and a gateway may hide `/accounts`.
     private func opensOtherAccounts(_ admin: Scheduler0) async -> Bool {
         guard target.operatorLogin == nil, let own = target.account else { return true }
         let elsewhere = RowReader(recorder: recorder, account: own == 1 ? "2" : "1", timeout: options.timeout)
-        guard [401, 403].contains(await elsewhere.get("/projects?limit=1&offset=0")?.status) else { return true }
+        guard [401, 403].contains(await elsewhere.get("/projects?limit=1&offset=0")?.status) else {
+            let reader = RowReader(recorder: recorder, account: String(own), timeout: options.timeout)
+            guard let status = await reader.get("/accounts/\(own)")?.status, [3, 4].contains(status / 100),
+                status != 404
+            else { return true }
+            recorder.change { $0.notes.append("/accounts returns \(status), so the run stayed in account \(own)") }
+            return false
+        }
         recorder.change {
             $0.notes.append(
                 "the key opens only account \(own), so the run stayed there; the operator's login checks more")

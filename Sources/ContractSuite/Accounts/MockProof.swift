@@ -29,7 +29,7 @@ struct MockProof {
         let caller: RawCaller = method == "GET" ? .client(client) : .nobody
         let request = TransportRequest(
             method: method, url: "\(client.baseURL)\(path)?\(query)", headers: caller.headers)
-        guard let response = try? await recorder.unrecorded(request, timeout: timeout),
+        guard let response = await recorder.tryRoute(request, timeout: timeout),
             let log = await control("requests?method=\(method)&path=\(path)&limit=100")?["requests"]?.arrayValue,
             let entry = log.last(where: { $0["query"]?.stringValue == query }), let id = entry["id"]?.intValue,
             entry["status"]?.intValue == Int64(response.status)
@@ -37,7 +37,7 @@ struct MockProof {
         guard path.hasSuffix("/healthcheck") else { return true }
         // A gateway that mirrors traffic to a mock fills its log too, but returns the real cluster's response.
         let logged = await control("requests/\(id)")?["answer"]?["body"]?["data"]?["leaderAddress"]?.stringValue
-        return logged != nil && logged == (try? JSON.parse(response.body))?["data"]?["leaderAddress"]?.stringValue
+        return logged != nil && logged == response.data["leaderAddress"]?.stringValue
     }
 
     private func control(_ path: String) async -> JSON? {

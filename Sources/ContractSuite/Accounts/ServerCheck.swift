@@ -72,42 +72,43 @@ struct ServerCheck: Sendable {
     }
 
     /// Whether the user's credentials have admin rights. It throws if the server rejects them.
+    ///
+    /// A gateway may hide the routes that need those rights, so they decide only for a key that cannot read its scopes.
     func isAdmin(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
-        do throws(Scheduler0Error) {
-            _ = try await client.listNodes()
-            return true
-        } catch {
-            if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
-            switch error {
-            case .refused(let refusal) where refusal.status == 401:
-                throw rejection(by: client, ": \(refusal.message)")
-            case .unreachable, .timedOut, .cancelled, .invalidBaseURL: throw CouldNotRun("\(client.baseURL): \(error)")
-            case .refused(let refusal) where refusal.status == 404: return try await isAdminWithoutCluster(client)
-            // A gateway may block `/cluster` for everyone, so an operator counts as an admin even after a 403.
-            case .refused(let refusal): return refusal.status != 403 || target.operatorLogin != nil
-            case .redirected, .undecodable, .taskFailed: return true
-            }
+        if let scopes = await scopesOfKey() { return scopes.contains("admin") }
+        if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
+        func get(_ path: String) async -> RawResponse? {
+            let request = TransportRequest(
+                method: "GET", url: "\(client.baseURL)/api/v1\(path)", headers: RawCaller.client(client).headers)
+            return await recorder.tryRoute(request, timeout: options.timeout)
         }
+        let nodes = await get("/cluster/list-nodes")
+        if nodes?.matches(200) == true { return true }
+        let projects = await get("/projects?limit=1&offset=0")
+        if let projects, projects.status == 401, nodes?.matches(403) != true {
+            throw rejection(by: client, projects.data.stringValue ?? projects.summary)
+        }
+        if target.operatorLogin != nil { return true }
+        let account = await get("/accounts/\(target.account ?? 1)")
+        if account?.matches(200) == true { return true }
+        if [projects, nodes, account].contains(where: { $0?.matches(403) == true }) { return false }
+        // An outage must not cost an admin key its protection on a restarted node.
+        return nodes.map { $0.status >= 500 || $0.status == 429 } ?? true
     }
 
-    private func rejection(by client: Scheduler0, _ detail: String = "") -> CouldNotRun {
+    /// The scopes in the key's own row. It returns nil for the operator, and if the list does not show them.
+    private func scopesOfKey() async -> [JSON]? {
+        guard target.operatorLogin == nil, let key = target.key?.key else { return nil }
+        func isOwn(_ row: JSON) -> Bool { row["apiKey"]?.stringValue == key }
+        let reader = RowReader(recorder: recorder, account: target.account.map { String($0) }, timeout: options.timeout)
+        let row = await reader.list("credentials") { $0.contains(where: isOwn) }?.first(where: isOwn)
+        return row?["scopes"]?.arrayValue.flatMap { $0.isEmpty ? nil : $0 }
+    }
+
+    private func rejection(by client: Scheduler0, _ message: String) -> CouldNotRun {
         let lacksAccount = target.operatorLogin == nil && target.account == nil
         let advice =
             lacksAccount ? "; an API key needs its account: give --account-id or set SCHEDULER0_ACCOUNT_ID" : ""
-        return CouldNotRun("\(client.baseURL) rejects the credentials\(detail)\(advice)")
-    }
-
-    /// The fallback for a server without `/cluster`, whose 404 says nothing about the credentials.
-    private func isAdminWithoutCluster(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
-        func status(_ path: String) async -> Int? {
-            let request = TransportRequest(
-                method: "GET", url: "\(client.baseURL)/api/v1\(path)", headers: RawCaller.client(client).headers)
-            return try? await recorder.unrecorded(request, timeout: options.timeout).status
-        }
-        if await status("/projects?limit=1&offset=0") == 401 {
-            throw rejection(by: client)
-        }
-        if target.operatorLogin != nil { return true }
-        return await status("/accounts/\(target.account ?? 1)") == 200
+        return CouldNotRun("\(client.baseURL) rejects the credentials: \(message)\(advice)")
     }
 }

@@ -22,6 +22,9 @@ struct RawResponse: Sendable {
 
     var data: JSON { json?["data"] ?? .null }
 
+    /// Whether it has the API's envelope.
+    var isFromAPI: Bool { json?["success"] != nil }
+
     /// Like `data`, but the whole body if there is no envelope, as a custom operation may have none.
     var content: JSON { json?["data"] ?? json ?? .string(text) }
 
@@ -65,6 +68,20 @@ extension TestContext {
         var request = rawRequest(method, path, Array(repeating: UInt8(ascii: "x"), count: bodyBytes), nil)
         request.headers += headers
         return RawResponse(try await recorder.unrecorded(request, timeout: options.timeout))
+    }
+
+    /// Sends a GET that is left out of the report. It returns nil if there is no response.
+    func probeByReading(_ path: String, as caller: RawCaller? = nil) async -> RawResponse? {
+        await probe(rawRequest("GET", path, [], caller))
+    }
+
+    /// Like `probeByReading`, for any method. The request names neither a caller nor an account.
+    func probeWithoutLogin(_ method: String, _ path: String, _ body: JSON? = nil) async -> RawResponse? {
+        await probe(rawRequest(method, path, body?.serialized() ?? [], .nobody))
+    }
+
+    private func probe(_ request: TransportRequest) async -> RawResponse? {
+        try? await RawResponse(recorder.send(request, options.timeout, isRecorded: false).response)
     }
 
     func rawRequest(

@@ -10,19 +10,38 @@ struct MissingRoutes: Sendable {
     var reportedAsOptional: Set<String> = []
     /// The optional operations that a check for 401 or 403 did not reach. A scenario that needs one still tries it.
     var unreached: Set<String> = []
+    /// The first segments of the paths for which a gateway always says that it has no server.
+    private var refusedSegments: Set<String?> = []
+    /// The operations for which it has said so only for a while, or during an outage.
+    private var brieflyRefused: Set<String> = []
+
+    /// It returns nil if that is not known yet.
+    func isRefused(_ operation: SuiteOperation) -> Bool? {
+        if brieflyRefused.contains(operation.id) { return false }
+        return refusedSegments.contains(operation.literalSegments.first) ? true : nil
+    }
+
+    mutating func note(_ operation: SuiteOperation, isRefused: Bool) {
+        if isRefused {
+            refusedSegments.insert(operation.literalSegments.first)
+        } else {
+            brieflyRefused.insert(operation.id)
+        }
+    }
 
     func hasServed(_ operationID: String) -> Bool { served.contains(operationID) }
 
     func contains(_ operationID: String) -> Bool { missing[operationID] != nil }
 
-    /// - Returns: Whether the response is the router's own 404 or 405, for an operation that has never succeeded.
-    mutating func note(_ exchange: RecordedExchange, of operation: SuiteOperation) -> Bool {
+    /// - Parameter isHidden: Whether a gateway has responded in place of an operation that may be absent.
+    /// - Returns: Whether it has, or the response is the router's own 404 or 405, and the operation has never succeeded.
+    mutating func note(_ exchange: RecordedExchange, of operation: SuiteOperation, isHidden: Bool) -> Bool {
         let operationID = operation.id
         guard exchange.method != "HEAD" else { return exchange.status == 404 && contains(operationID) }
-        if let status = exchange.status, status < 300 { served.insert(operationID) }
+        if let status = exchange.status, status < 300, !isHidden { served.insert(operationID) }
         // If the document lacks the operation too, a 405 with any body is the router's.
         let isUnrouted = exchange.isUnrouted || operation.isOmitted && exchange.status == 405
-        guard isUnrouted, !served.contains(operationID) else { return false }
+        guard isUnrouted || isHidden, !served.contains(operationID) else { return false }
         missing[operationID] = missing[operationID] ?? exchange
         return true
     }

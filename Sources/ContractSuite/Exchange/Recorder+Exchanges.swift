@@ -34,7 +34,7 @@ extension Recorder {
             }
             (response, exchange, rest) = second
         }
-        note(exchange, isDocumented: isDocumented)
+        note(exchange, isDocumented: isDocumented, isHidden: await isHidden(request, exchange, timeout: timeout))
         try await Self.pause(rest)
         try await RowGuard(recorder: self, timeout: timeout).confirmRows(createdBy: request, response)
         return response
@@ -133,11 +133,14 @@ extension Recorder {
             } catch {
                 if isRecorded, error != .cancelled {
                     noteSilence(request, error, timeout, took: ContinuousClock.now - started)
+                    // If only this route is closed, the health check's response keeps the run going.
+                    if error != .timedOut, unprovenOperation(of: request) != nil { _ = await isUp(timeout: timeout) }
                 }
                 throw error
             }
             if isRecorded, let reason = response.repeatedAfter { noteRepeat(of: request, after: reason) }
             let exchange = recorded(request, response, took: ContinuousClock.now - started)
+            if await isLastingRefusal(request, exchange, timeout: timeout) { return (response, exchange, .zero) }
             switch step(after: exchange, isRecorded: isRecorded) {
             case .again(let pause): try await Self.pause(pause)
             case .rest(let pause): return (response, exchange, pause)

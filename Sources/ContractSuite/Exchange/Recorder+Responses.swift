@@ -14,7 +14,7 @@ import WireJSON
 
 /// The rules that apply to every response.
 extension Recorder {
-    func note(_ exchange: RecordedExchange, isDocumented: Bool) {
+    func note(_ exchange: RecordedExchange, isDocumented: Bool, isHidden: Bool = false) {
         let operation = isDocumented ? operation(exchange.method, url: exchange.url) : nil
         let checked = operation.map { validator.check(exchange, of: $0) } ?? CheckedExchange(operation: nil)
         let json = operation != nil ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
@@ -22,7 +22,7 @@ extension Recorder {
         state.withLock { state in
             state.report.exchangeCount += 1
             state.last = Recorded(exchange: exchange, operationID: operation?.id, json: json)
-            if let operation, state.routes.note(exchange, of: operation) {
+            if let operation, state.routes.note(exchange, of: operation, isHidden: isHidden) {
                 state.seen.skipReason = SkipReason.missingRoute
                 return
             }

@@ -93,6 +93,8 @@ final class Recorder: Transport {
     /// Identifies this run in the names of its rows. It is the start time in milliseconds, in hexadecimal.
     let runMark: String
     let userAgent: String
+    /// The longest to wait for a server that keeps rejecting a request with `Retry-After`.
+    let maximumWait: Duration
     let wall: @Sendable () -> Instant
 
     /// The start of the `createdBy` of every run's rows.
@@ -108,6 +110,7 @@ final class Recorder: Transport {
         let startedAt = wall()
         self.wall = wall
         userAgent = options.userAgent
+        maximumWait = options.maximumWait
         self.operations = operations
         self.target = target
         inner = target.transport ?? HTTPTransport.shared
@@ -163,6 +166,15 @@ final class Recorder: Transport {
 
     /// Forgets the current check's findings of one cause, which is the subject of another check.
     func ignore(cause: String) { state.withLock { $0.seen.findings.removeAll { $0.cause.id == cause } } }
+
+    /// Forgets that the latest response violates the document or comes from a gateway. The current check allows that.
+    func ignoreLastResponse() {
+        state.withLock { state in
+            let exchange = state.last?.exchange
+            state.seen.findings.removeAll { $0.exchange == exchange && $0.expectation == nil }
+            if state.seen.suspect?.exchange == exchange { state.seen.suspect = nil }
+        }
+    }
 
     /// Gives the current check a finding about the latest exchange, and returns the error with which to end the check.
     func obstruct(cause: String, _ message: String, advice: String, expectation: Finding.Expectation? = nil)

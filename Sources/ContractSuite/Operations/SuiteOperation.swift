@@ -35,6 +35,9 @@ struct SuiteOperation: Sendable {
         return !isOnlySelfHosted && !Self.coreTags.isDisjoint(with: builtIn.tags)
     }
 
+    /// Whether the server may lack it, or a gateway hide it, because it is optional and the user's document lacks it.
+    var mayBeAbsent: Bool { isOmitted && !isCore }
+
     /// Whether it is a finding if the server has no route for it.
     var isRequired: Bool { isCore || !isOmitted && !isDeprecated }
 

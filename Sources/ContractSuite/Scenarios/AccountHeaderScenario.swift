@@ -1,3 +1,4 @@
+import HTTPSyntax
 import OpenAPIContract
 import Scheduler0Client
 import WireJSON
@@ -23,9 +24,9 @@ enum AccountHeaderScenario {
                         headers + [value.map { HeaderField("X-Account-ID", $0) }].compactMap(\.self))
                     let answer = try await test.raw(
                         operation.method, operation.path(), operation.invalidBody, as: caller)
-                    // If the account is unknown and the row in the path too, the request may be refused for either.
-                    let namesRow = operation.isCustom && operation.path() != operation.pathTemplate
-                    if namesRow, value.flatMap({ Int64($0) }) != nil, answer.status == 404 { return }
+                    // If the account is unknown and the named row too, the request may be refused for either.
+                    let isUnknown = value.flatMap { Int64($0) } != nil
+                    if isUnknown, answer.status == 404, await namesMissingRow(operation, test) { return }
                     try test.expect(answer, status: 400, word)
                 }
             }
@@ -43,5 +44,16 @@ enum AccountHeaderScenario {
                 try test.expect(response, status: 200)
             }
         }
+    }
+
+    /// Whether the parameters of a custom read explain its 404, because it gets one in an existing account too.
+    private static func namesMissingRow(_ operation: SuiteOperation, _ test: TestContext) async -> Bool {
+        let path = operation.path()
+        guard operation.isCustom, path != operation.pathTemplate else { return false }
+        if RowID.isUnderUnknownRow(path) { return true }
+        // The home account may have the row that such a parameter names.
+        let query = URLParts(path).queryItems
+        if RowID.references.contains(where: { field, _ in query.contains { $0.name == field } }) { return true }
+        return await test.probeByReading(path, as: test.callers.admin.map(RawCaller.client))?.status == 404
     }
 }

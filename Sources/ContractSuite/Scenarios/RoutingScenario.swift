@@ -23,6 +23,11 @@ enum RoutingScenario {
         ] where !test.operations.mentions(method, path) {
             let operations = test.operations.all.filter { $0.pathTemplate == path }
             try await test.check("\(method) \(path) is not allowed") {
+                // A gateway that hides the path hides it from every method.
+                if let only = operations.first, operations.allSatisfy(\.mayBeAbsent) {
+                    _ = try await test.denial(of: only, as: .nobody, status: 401)
+                    test.recorder.ignoreLastResponse()
+                }
                 // The server may have such a write after all, so it gets no login for the user's account.
                 let hasLogin = method == "GET" || test.callers.ownsHome
                 let answer = try await test.raw(method, path, as: hasLogin ? nil : .nobody, isDocumented: false)
