@@ -140,8 +140,8 @@ let package = Package(
         module(
             "ContractSuite",
             [
-                "CivilTime", "ContractReport", "HTTPSyntax", "OpenAPIContract", "Scheduler0API", "Scheduler0Client",
-                "WireJSON",
+                "BodyCoding", "CivilTime", "ContractReport", "HTTPSyntax", "OpenAPIContract", "Scheduler0API",
+                "Scheduler0Client", "WireJSON",
             ]),
         .executableTarget(
             name: "scheduler0-mock",

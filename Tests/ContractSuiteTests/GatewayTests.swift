@@ -40,6 +40,17 @@ struct GatewayTests {
         #expect(!report.hasFailed && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
     }
 
+    @Test func aGatewayMayCompressListsAndPassChunksOn() async throws {
+        let report = try await report("paging", "bodies") {
+            try await .nginx(
+                before: $0, http: "gzip on; gzip_types application/json;",
+                location: "proxy_http_version 1.1; proxy_request_buffering off;")
+        }
+        #expect(report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
+        let checks = report.checks.filter { $0.name.hasSuffix("with gzip") || $0.name.hasSuffix("a chunked body") }
+        #expect(checks.map(\.outcome) == Array(repeating: .passed, count: 9))
+    }
+
     @Test func aDeniedMethodIsOneFinding() async throws {
         let report = try await report("projects", "executors", "credentials") {
             try await .haproxy(before: $0, "http-request deny if METH_DELETE")

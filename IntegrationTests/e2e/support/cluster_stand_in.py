@@ -23,6 +23,8 @@ class Request:
     target: str
     headers: dict
     body: bytes = b""
+    #: The parts in which the body came, if it was chunked.
+    chunks: list = field(default_factory=list)
 
     @property
     def path(self):
@@ -71,7 +73,8 @@ def gateway(respond):
     def relay(handler):
         headers = dict(handler.headers)
         headers.pop("Content-Length", None)
-        request = Request(handler.command, handler.path, headers, handler.body)
+        headers.pop("Transfer-Encoding", None)
+        request = Request(handler.command, handler.path, headers, handler.body, handler.chunks)
         server.requests.append(request)
         try:
             response = respond(request)

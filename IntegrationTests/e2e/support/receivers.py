@@ -41,6 +41,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.chunks = []
+        is_chunked = "Transfer-Encoding" in self.headers
+        while is_chunked and (chunk := self.rfile.read(int(self.rfile.readline(), 16) + 2)[:-2]):
+            self.chunks.append(chunk)
+        self.body += b"".join(self.chunks)
         self.server.seen.append((self.path, self.headers))
         self.server.respond(self)
 

@@ -17,7 +17,8 @@ package struct CurlLine: Sendable {
 
     package let text: String
 
-    package init(_ exchange: RecordedExchange) {
+    /// - Parameter keepsCodings: Whether curl must ask for compression and send chunks if the request did.
+    package init(_ exchange: RecordedExchange, keepsCodings: Bool = false) {
         var words = [exchange.method == "HEAD" ? "curl -I" : "curl -i"]
         let body = Self.body(exchange.requestBody)
         // With a body, curl would send a POST.
@@ -29,6 +30,10 @@ package struct CurlLine: Sendable {
         if url.contains("/.") { words.append("--path-as-is") }
         words.append((url.utf8.first == UInt8(ascii: "-") ? "--url " : "") + ShellWord(url).text)
         words += Self.headers(exchange)
+        for name in keepsCodings ? ["Accept-Encoding", "Transfer-Encoding"] : [] {
+            guard let value = exchange.requestHeaders[name] else { continue }
+            words.append((name == "Accept-Encoding" ? "--compressed -H " : "-H ") + ShellWord("\(name): \(value)").text)
+        }
         if let argument = body.argument {
             let hasType = exchange.requestHeaders["Content-Type"] != nil
             words += (hasType ? [] : ["-H Content-Type:"]) + [argument]

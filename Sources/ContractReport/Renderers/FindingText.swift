@@ -121,7 +121,8 @@ package struct FindingText {
         return "expected \(expected), found \(found.isEmpty ? "an empty string" : PlainText.short(found, 140))"
     }
 
-    var curl: String? { finding.exchange.map { CurlLine($0).text } }
+    /// The suite sets a coding only in the check about it.
+    var curl: String? { finding.exchange.map { CurlLine($0, keepsCodings: finding.checkName != nil).text } }
 
     /// The response: status, headers and the beginning of its body.
     var response: String? {

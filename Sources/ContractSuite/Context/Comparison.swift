@@ -135,7 +135,7 @@ extension JSON {
 }
 
 extension Operation {
-    fileprivate var dataOutline: SchemaOutline? {
+    var dataOutline: SchemaOutline? {
         response(for: 200)?.content.first?.schema.flatMap { SchemaOutline($0).fields["data"] }
     }
 }

@@ -52,10 +52,11 @@ extension TestContext {
     /// Sends a request as it is. `path` is what follows `/api/v1`, with its query.
     func raw(
         _ method: String, _ path: String, _ body: JSON? = nil, text: String? = nil, as caller: RawCaller? = nil,
-        contentType: String? = nil, isDocumented: Bool = true
+        contentType: String? = nil, isChunked: Bool = false, isDocumented: Bool = true
     ) async throws -> RawResponse {
         let bytes = text.map { Array($0.utf8) } ?? body?.serialized() ?? []
-        let request = rawRequest(method, path, bytes, caller, contentType: contentType)
+        var request = rawRequest(method, path, bytes, caller, contentType: contentType)
+        if isChunked { request.headers.append(HeaderField("Transfer-Encoding", "chunked")) }
         let response = try await recorder.exchange(request, timeout: options.timeout, isDocumented: isDocumented)
         return RawResponse(response, source: recorder.last)
     }

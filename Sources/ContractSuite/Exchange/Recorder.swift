@@ -56,6 +56,8 @@ final class Recorder: Transport {
         var hasStalledTask = false
         /// Whether the execution log has stayed empty, after which the suite waits for it only briefly.
         var hasStalledLog = false
+        /// Whether the server's dates have stayed the same for a second, after which no update waits for a later one.
+        var hasStoppedClock = false
         /// Whether a counter has shown a write late, after which the suite lets counters settle.
         var hasLaggingCounter = false
         var counterWrites = CounterWrites()

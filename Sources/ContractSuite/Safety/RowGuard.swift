@@ -149,7 +149,7 @@ struct RowGuard {
     /// Whether a row has the author or the name that any run gives its rows. The real server stores no author of a project.
     static func isOfAnyRun(author: String?, name: String?) -> Bool {
         if let author, !author.isEmpty { return author.hasPrefix(Recorder.anyAuthor) }
-        return name?.wholeMatch(of: /(Über )?[a-z-]+-[0-9a-f]{11}-[0-9a-f]{1,8}/) != nil
+        return name?.wholeMatch(of: /(Über )?[a-z-]+-[0-9a-f]{11}-[0-9a-f]{1,8}(-x*)?/) != nil
     }
 
     static func isOfAnyRun(_ fields: JSON) -> Bool {

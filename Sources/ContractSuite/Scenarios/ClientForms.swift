@@ -17,6 +17,7 @@ struct ClientForms {
         let forms = ClientForms(rows: rows)
         try await forms.checkDates()
         try await forms.checkEscapes()
+        try await forms.checkChunks()
         try await forms.checkCharset()
     }
 
@@ -43,6 +44,47 @@ struct ClientForms {
             }
             try await expectAccepted(request, like: usual, "escapes and white space", value: "any valid JSON")
         }
+    }
+
+    /// A client that streams its body sends no length. The real server is Go's `net/http`, which reads both forms.
+    private func checkChunks() async throws(Stop) {
+        for row in [rows.project, rows.executor] { try await expectEffectOfChunks { rows.creation(like: row) } }
+        for row in [rows.project, rows.executor, rows.localJob] {
+            try await expectEffectOfChunks { rows.update(of: row) }
+        }
+    }
+
+    /// - Parameter write: Returns a request with new values at each call.
+    private func expectEffectOfChunks(_ write: () -> Request) async throws(Stop) {
+        let test = rows.test
+        var request = write()
+        request.isChunked = true
+        try await test.check("\(request.operationID) reads a chunked body", request.operationID) {
+            let response = try await rows.send(request)
+            if [411, 501].contains(response.status) {
+                test.recorder.ignoreLastResponse()
+                throw test.skipped(because: "the server refuses a chunked body with \(response.status)")
+            }
+            if try await hasEffect(request, response) { return }
+            do {
+                let usual = write()
+                try test.expect(await hasEffect(usual, rows.send(usual)), "a success")
+            } catch { throw test.skippedForSetUp(error) }
+            throw Mismatch(
+                expected: "a chunked body to have the effect of one with a length",
+                found: "status \(response.status)\(response.status < 300 ? " without that effect" : "")",
+                source: response.source)
+        }
+    }
+
+    private func hasEffect(_ request: Request, _ response: RawResponse) async throws -> Bool {
+        guard response.status < 300 else { return false }
+        let id = request.method == "POST" ? "/\(CreatedRows.id(of: response.data) ?? RowID.unknown)" : ""
+        guard let row = await rows.test.probeByReading(request.path + id)?.data else {
+            throw rows.test.skipped(because: "the row cannot be read")
+        }
+        // The real server stores no author of a project.
+        return (request.fields ?? [:]).allSatisfy { $0.key.hasSuffix("By") || row[$0.key] == $0.value }
     }
 
     /// This deletes the rows.

@@ -33,6 +33,7 @@ enum PagingScenario {
             try await limits(list, test)
             try await pages(list, test)
             try await orders(list, test)
+            try await CompressedList(collection: list.plural, operationID: list.operationID, test: test).check()
         }
         try await typed(test)
     }

@@ -65,6 +65,9 @@ enum ProjectScenario {
         try await UpdatedFields.projects(test).check()
         try await deletion(made, name, test)
         try await StoredValues.project(test).check()
+        try await LongValues(test: test, operationID: "createProject", collection: "projects").checkCreation { _ in
+            ["name": .string(test.unique()), "description": .string(test.unique()), "createdBy": .string(test.author)]
+        }
     }
 
     /// An update may have come in the second of the row's creation, so this sends a later one.
@@ -118,6 +121,14 @@ enum ProjectScenario {
         }
     }
 
+    /// Returns the job if the server has moved it. The scenario `jobs` judges such an update.
+    private static func move(_ job: Int64?, to project: Int64?, _ test: TestContext) async -> Job? {
+        guard let job, let project else { return nil }
+        let client = test.unrecorded.client
+        _ = try? await client.updateJob(job, JobUpdate(modifiedBy: "changer", projectID: project))
+        return (try? await client.getJob(job)).flatMap { $0.projectID == project ? $0 : nil }
+    }
+
     /// Documented: README, Managing Projects (deleting a project deletes its jobs).
     private static func deletion(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
         let client = test.client
@@ -125,12 +136,15 @@ enum ProjectScenario {
             let other = try await JobFixture(test)
             var job = other.job()
             job.projectID = made.id
-            let jobs = try await test.made(by: client, [job, other.job()])
+            let jobs = try await test.made(by: client, [job, other.job(), job])
+            let own = jobs.filter { $0.projectID == made.id }
             return try (
-                own: test.require(jobs.first { $0.projectID == made.id }?.id, "a job"),
-                other: test.require(jobs.first { $0.projectID != made.id }?.id, "a job")
+                own: test.require(own.first?.id, "a job"),
+                other: test.require(jobs.first { $0.projectID != made.id }?.id, "a job"),
+                moving: own.dropFirst().first?.id, destination: other.project
             )
         }
+        let moved = await move(jobs?.moving, to: jobs?.destination, test)
         let isDeleted = try await DeletionChecks(RowID(collection: "projects", id: made.id), test).run {
             () throws(Scheduler0Error) in
             try await client.deleteProject(made.id, deletedBy: "contract suite")
@@ -150,8 +164,18 @@ enum ProjectScenario {
                 try test.expect(
                     await !isListed(jobs.own), "no job of the project in the list", found: "job \(jobs.own)")
             }
-            try await test.check("deleting a project keeps the jobs of other projects", "deleteProject") {
+            let keepsOthers: Void? = try await test.check(
+                "deleting a project keeps the jobs of other projects", "deleteProject"
+            ) {
                 try test.expect(await isListed(jobs.other), "job \(jobs.other) in the list")
+            }
+            guard keepsOthers != nil else { return }
+            try await test.check("a moved job survives its old project", "deleteProject") {
+                guard let moved else { throw test.skipped(because: "the server keeps a job in its project") }
+                try test.expect(await isListed(moved.id), "the moved job in the list", found: "that it is gone")
+                let job = try await client.getJob(moved.id)
+                test.expectField(job.projectID, moved.projectID, "the projectId of the moved job:")
+                test.expectField(job.status, moved.status, "the status of the moved job:")
             }
         }
         guard isDeleted else { return }

@@ -16,6 +16,7 @@ struct SampleRows: Sendable {
         /// Whether it is sent with `credential`, which may only read.
         var isOfReader = false
         var contentType: String?
+        var isChunked = false
         /// Writes the body's text in another way than the suite does.
         var encode: (@Sendable (JSON) -> String)?
 
@@ -134,7 +135,8 @@ struct SampleRows: Sendable {
         let admin = request.path.hasPrefix("/accounts") ? test.callers.admin.map(RawCaller.client) : nil
         let response = try await test.raw(
             request.method, request.path, body, text: body.flatMap { request.encode?($0) },
-            as: request.isOfReader ? .client(reader) : admin, contentType: request.contentType)
+            as: request.isOfReader ? .client(reader) : admin, contentType: request.contentType,
+            isChunked: request.isChunked)
         test.recorder.ignoreReturnedRow()
         if let secret = response.data["plaintextSecret"]?.stringValue, response.status == 201 {
             test.recorder.keepSecret(secret, "the secret of a credential, shown again")

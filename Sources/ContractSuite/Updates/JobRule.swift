@@ -117,14 +117,20 @@ struct JobRule {
         }
     }
 
-    /// The body of a `POST /jobs` for this rule.
-    func batch(in fixture: JobFixture, _ test: TestContext, isActive: Bool) -> JSON {
+    /// The job from which each rule differs.
+    static func validJob(in fixture: JobFixture, _ test: TestContext, isActive: Bool) -> JSONObject {
         var job: JSONObject = [
             "projectId": .int(fixture.project), "timezone": "UTC",
             "executorId": fixture.executorID.map(JSON.int) ?? .null, "spec": "@daily",
             "startDate": "2099-01-01T00:00:00Z", "endDate": .string(Self.end.text), "createdBy": .string(test.author),
         ]
         if !isActive { job["status"] = "inactive" }
+        return job
+    }
+
+    /// The body of a `POST /jobs` for this rule.
+    func batch(in fixture: JobFixture, _ test: TestContext, isActive: Bool) -> JSON {
+        var job = Self.validJob(in: fixture, test, isActive: isActive)
         for (field, value) in fields.sorted(by: { $0.key < $1.key }) { job[field] = value }
         return [.object(job)]
     }

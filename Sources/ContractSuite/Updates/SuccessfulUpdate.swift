@@ -66,7 +66,7 @@ struct SuccessfulUpdate: Sendable {
     }
 
     /// Restores the fields that the update has named, and the built-in ones that it has cleared.
-    private var undoing: JSONObject {
+    var undoing: JSONObject {
         var undo = body
         for (field, value) in body {
             // An update cannot unset a value, other than a flag.

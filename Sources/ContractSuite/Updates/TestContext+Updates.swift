@@ -15,6 +15,21 @@ extension TestContext {
         try await compare(after, before, at: path, "a refused update to change nothing", response.source, except: named)
     }
 
+    /// For a write that the server may refuse with any 4xx, in any form. Otherwise it must get `status`.
+    func isAccepted(_ response: RawResponse, status: Int) throws(Mismatch) -> Bool {
+        let isRefused = (400..<500).contains(response.status)
+        if isRefused { recorder.ignoreLastResponse() } else { try expect(response, status: status) }
+        return !isRefused
+    }
+
+    /// Sends such an update, and reads its row. It returns nil if the server refuses the update.
+    func rowUnlessRefused(at path: String, after update: JSONObject) async throws -> JSON? {
+        let response = try await raw("PUT", path, .object(update))
+        recorder.ignoreReturnedRow()
+        guard try isAccepted(response, status: 200) else { return nil }
+        return try expect(await raw("GET", path), status: 200).data
+    }
+
     /// What the requests that update and create the row at `path` say of a field.
     func requestSchemas(of field: String, at path: String) -> [SchemaOutline] {
         let collection = "/" + path.dropFirst().prefix { $0 != "/" }

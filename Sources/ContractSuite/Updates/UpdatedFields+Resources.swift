@@ -28,8 +28,8 @@ extension UpdatedFields {
         }
     }
 
-    static func executors(_ test: TestContext) -> UpdatedFields {
-        let replaced = ["name", "type", "description", "tags", "command", "workingDir", "payloadAggregation"]
+    /// The body of a new executor of a type that has the field.
+    static func executor(having field: String, _ test: TestContext) -> JSONObject {
         let types: [JSONObject] = [
             ["type": "webhook_url", "webhookUrl": .string(TestContext.deadURL), "webhookMethod": "DELETE"],
             ["type": "local", "command": "true", "workingDir": "/tmp"],
@@ -38,13 +38,17 @@ extension UpdatedFields {
                 "cloudResourceUrl": .string(TestContext.deadURL), "cloudApiKey": "key", "cloudApiSecret": "secret",
             ],
         ]
+        let common: JSONObject = [
+            "name": .string(test.unique()), "description": "first", "tags": ["first", "also", "last"],
+            "payloadAggregation": .bool(field != "payloadAggregation"), "createdBy": .string(test.author),
+        ]
+        return JSONObject(common.members + (types.first { $0[field] != nil } ?? types[0]).members)
+    }
+
+    static func executors(_ test: TestContext) -> UpdatedFields {
+        let replaced = ["name", "type", "description", "tags", "command", "workingDir", "payloadAggregation"]
         return UpdatedFields(test: test, operationID: "updateExecutor", repeated: replaced) { field in
-            let common: JSONObject = [
-                "name": .string(test.unique()), "description": "first", "tags": ["first", "also", "last"],
-                "payloadAggregation": .bool(field != "payloadAggregation"), "createdBy": .string(test.author),
-            ]
-            let own = types.first { $0[field] != nil } ?? types[0]
-            let response = try await test.raw("POST", "/executors", .object(JSONObject(common.members + own.members)))
+            let response = try await test.raw("POST", "/executors", .object(executor(having: field, test)))
             return
                 "/executors/\(try test.require(CreatedRows.id(of: test.expect(response, status: 201).data), "an id"))"
         } change: { field, _ in

@@ -38,6 +38,7 @@ struct UpdatedFields {
             SchemaOutline($0, depth: 2).fields["modifiedBy"] != nil
         }
         let fields = SchemaOutline(schema, depth: 2).fields
+        let builtInFields = operation.builtIn?.bodySchema.map { SchemaOutline($0, depth: 2).fields } ?? [:]
         // AI settings take each field in camelCase too, which has a check of its own.
         let aliases = fields.keys.filter { $0.contains("_") }.map { $0.replacing("_", with: "") }
         for field in fields.filter({ !$0.value.isReadOnly }).keys.sorted() where !aliases.contains(field.lowercased()) {
@@ -51,6 +52,9 @@ struct UpdatedFields {
                     update.after, update.before, at: update.path, "the other fields to stay", source,
                     except: changed + Self.traces + excused)
             }
+            // The AI settings are no row, and their first update here is their second.
+            guard operation.hasIntegerID, builtInFields[field] != nil else { continue }
+            try await LaterUpdates(first: update, operationID: operationID, field: field).check()
         }
     }
 

@@ -6,6 +6,8 @@ package struct SchemaOutline: Sendable {
     /// Whether `fields` lists every field that the value can have. It is false for free-form objects and maps.
     package private(set) var isComplete = false
     package private(set) var isReadOnly = false
+    /// The lowest `maxLength`.
+    package private(set) var maximumLength: Int?
     private var elements: [SchemaOutline] = []
 
     /// The outline of an array's elements.
@@ -31,6 +33,7 @@ package struct SchemaOutline: Sendable {
             let rules = nodes[index].rules
             pending += rules.applicators.flatMap(\.describingSchemas)
             if rules.isReadOnly { isReadOnly = true }
+            for case .maxLength(let limit) in rules.strings { maximumLength = min(maximumLength ?? limit, limit) }
             if let item = rules.array?.items { items.append(item) }
             if rules.unevaluatedProperties != nil { hasOtherNames = true }
             guard let object = rules.object else { continue }

@@ -35,8 +35,10 @@ final class ExchangeConnection: ChannelInboundHandler {
         isRequestOut = false
         guard let context else { return }
         context.write(wrapOutboundOut(.head(call.head)), promise: nil)
-        if !call.body.isEmpty {
-            context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: call.body)))), promise: nil)
+        // A server that reads only the first chunk must not pass for one that reads chunks.
+        let middle = call.head.headers.asksForChunks ? call.body.count / 2 : 0
+        for part in [call.body[..<middle], call.body[middle...]] where !part.isEmpty {
+            context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: part)))), promise: nil)
         }
         context.writeAndFlush(wrapOutboundOut(.end(nil))).assumeIsolated().whenSuccess { self.isRequestOut = true }
     }

@@ -12,7 +12,8 @@ public final class HTTPClient: Sendable {
         public var method: String
         /// An absolute http or https URL.
         public var url: String
-        /// `Host`, `User-Agent` and `Content-Length` are added where they are missing.
+        /// `Host`, `User-Agent` and `Content-Length` are added where they are missing. With
+        /// `Transfer-Encoding: chunked`, the body is sent in two chunks and without a length.
         public var headers: [(name: String, value: String)]
         public var body: [UInt8]
         public var reading: Reading
@@ -137,7 +138,7 @@ extension HTTPClient.Request {
         if !fields.contains(name: "User-Agent") { fields.add(name: "User-Agent", value: "scheduler0-mock") }
         if closes { fields.replaceOrAdd(name: "Connection", value: "close") }
         let mayHaveBody = !body.isEmpty || ["POST", "PUT", "PATCH"].contains(method)
-        if mayHaveBody, !fields.contains(name: "Content-Length") {
+        if mayHaveBody, !fields.contains(name: "Content-Length"), !fields.asksForChunks {
             fields.add(name: "Content-Length", value: String(body.count))
         }
         return HTTPRequestHead(
@@ -145,4 +146,8 @@ extension HTTPClient.Request {
     }
 
     package static func isLine(_ text: String) -> Bool { text.utf8.allSatisfy { $0 != 0 && $0 != 10 && $0 != 13 } }
+}
+
+extension HTTPHeaders {
+    var asksForChunks: Bool { first(name: "Transfer-Encoding") == "chunked" }
 }
