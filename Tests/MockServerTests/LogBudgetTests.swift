@@ -1,6 +1,7 @@
-import MockCore
 import Testing
+import WireJSON
 
+@testable import MockCore
 @testable import MockServer
 
 /// The logs of all worlds share one memory limit.

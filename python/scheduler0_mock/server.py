@@ -128,7 +128,7 @@ class Server:
                 self._launch(find_program(self._binary))
         if self._options.get("no_admin"):
             return self
-        self._check_version()
+        self._check_version("this package", NEEDED_VERSION)
         if os.environ.get(FAULTS_VARIABLE):
             self._check_version(FAULTS_VARIABLE, (0, 11))
         if not self._is_ours and (hosts := self._options["webhook_hosts"]):
@@ -197,7 +197,7 @@ class Server:
         self.url = line.split()[-1]
         trust.note_start(self.url)
 
-    def _check_version(self, subject: str = "this package", oldest: "tuple[int, int]" = NEEDED_VERSION) -> None:
+    def _check_version(self, subject: str, oldest: "tuple[int, int]") -> None:
         version = self._control("GET", "health")["version"]
         if tuple(map(int, version.split(".")[:2])) < oldest:
             server = find_program(self._binary) if self._is_ours else self.url
