@@ -35,12 +35,12 @@ struct HiddenRouteTests {
     /// - Parameter scopes: Those of the key, or nil for the operator.
     private func report(
         _ rule: Rule, hiding paths: [String] = ["/cluster", "/accounts"], scopes: [Scope]?, only: [String],
-        areOmitted: Bool = true
+        areOmitted: Bool = true, account: Int64? = 123
     ) async throws -> Report {
         let server = try await TestServer.start { $0.admin = .nobody }
         let gateway = try await rule.gateway(before: server, hiding: paths)
         defer { gateway.stop() }
-        var target = SuiteTarget(baseURL: gateway.baseURL, operatorLogin: ("username", "password"), account: 123)
+        var target = SuiteTarget(baseURL: gateway.baseURL, operatorLogin: ("username", "password"), account: account)
         if let scopes {
             let client = try Scheduler0(
                 baseURL: server.running.baseURL, authentication: .operator(username: "username", password: "password"),
@@ -57,12 +57,12 @@ struct HiddenRouteTests {
             .object(
                 JSONObject((all.objectValue ?? [:]).filter { !areOmitted || !paths.contains(where: $0.key.hasPrefix) }))
         }
-        let report = try await Suite(
+        let suite = try Suite(
             target: target, options: options, document: OpenAPIDocument(source), source: source,
-            builtInDocument: OpenAPIDocument(builtIn), wall: { WallClock().now }
-        ).run()
+            builtInDocument: OpenAPIDocument(builtIn), wall: { WallClock().now })
+        let result = await Task { try await suite.run() }.result
         try await server.stop()
-        return report
+        return try result.get()
     }
 
     private func outcome(of name: String, in report: Report) -> Check.Outcome? {
@@ -92,12 +92,36 @@ struct HiddenRouteTests {
     @Test(
         arguments: [
             (Rule.haproxy("deny"), [Scope.admin]), (.nginx(envelope), [.admin]), (.nginx("401"), nil),
+            (.nginx("302 /login"), nil),
         ] as [(Rule, [Scope]?)])
     func anAdminStaysOneAndSkipsTheirScenarios(rule: Rule, scopes: [Scope]?) async throws {
         let report = try await report(rule, scopes: scopes, only: ["routing", "scopes", "accounts", "cluster"])
         #expect(report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
         #expect(outcome(of: "an operator or admin grants scope admin", in: report) == .passed)
         #expect(outcome(of: "the nodes are listed", in: report) == unreached)
+    }
+
+    @Test(arguments: [(Rule.haproxy("reject"), nil), (.nginx("444"), [.admin])] as [(Rule, [Scope]?)])
+    func anAdminSkipsAccountsThatCloseTheConnection(rule: Rule, scopes: [Scope]?) async throws {
+        let report = try await report(rule, hiding: ["/accounts"], scopes: scopes, only: ["accounts", "projects"])
+        #expect(report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
+        #expect(outcome(of: "the name of a deleted project can be used again", in: report) == .passed)
+    }
+
+    @Test(arguments: [Rule.nginx("444"), .nginx("503")])
+    func anAdminDoesNotWaitForAClusterThatAlwaysFails(rule: Rule) async throws {
+        let error = await #expect(throws: CouldNotRun.self) {
+            try await report(rule, scopes: [.admin], only: ["projects"])
+        }
+        #expect("\(try #require(error))".contains("Nothing was written. If a gateway hides /cluster"))
+    }
+
+    @Test(arguments: [Rule.nginx("404"), .haproxy("reject")])
+    func theOperatorIsAskedForAnAccount(rule: Rule) async throws {
+        let error = await #expect(throws: CouldNotRun.self) {
+            try await report(rule, scopes: nil, only: ["health"], account: nil)
+        }
+        #expect("\(try #require(error))".hasSuffix("cannot create an account: give --account-id"))
     }
 
     @Test(arguments: [(Rule.nginx("503"), Scope.read), (.nginx("444"), .read), (.haproxy("deny"), .admin)])

@@ -160,6 +160,17 @@ enum SilentLossMutations {
                 }
             ).that(.fails("createProject reads a chunked body")),
             Mutation(
+                "a chunked batch is accepted without its jobs' data", sees: "bodies", of: ["createJobs"],
+                .request { request in
+                    guard request.headers.contains(chunked), var body = try? JSON.parse(request.body) else {
+                        return false
+                    }
+                    body.set("/0/data", nil)
+                    request.body = body.serialized()
+                    return true
+                }
+            ).that(.fails("createJobs reads a chunked body")),
+            Mutation(
                 "a chunked update succeeds without its effect", sees: "bodies", of: ["updateJob"],
                 .request { request in
                     guard request.headers.contains(chunked), var body = try? JSON.parse(request.body) else {

@@ -5,7 +5,7 @@ import json
 from dataclasses import replace
 
 import pytest
-from support.cluster_stand_in import OPERATOR, envelope, gateway, mock, run
+from support.cluster_stand_in import OPERATOR, Response, envelope, gateway, mock, run
 from support.document_runs import outcomes, runner
 from support.other_documents import our_document
 
@@ -66,6 +66,14 @@ def test_a_server_that_reads_only_the_first_chunk_is_found(contract):
     result = contract(our_document(), "--only", "bodies", routes=["PUT /jobs/{id}"], handler=handler)
     assert "1. BREACH updateJob reads a chunked body" in result.text
     assert "-H 'Transfer-Encoding: chunked'" in result.text
+
+
+def test_a_gateway_that_refuses_chunks_with_another_status_is_told_which_are_allowed(contract):
+    def handler(request, url):
+        return Response(400, b"no chunks", {"Content-Type": "text/plain"}) if request.chunks else request.send(url)
+
+    result = contract(our_document(), "--only", "bodies", routes=["POST /jobs"], handler=handler)
+    assert "1. BREACH createJobs reads a chunked body" in result.text and "or status 411 or 501" in result.text
 
 
 def test_a_clock_that_stands_still_is_not_taken_for_a_lost_date():

@@ -39,6 +39,8 @@ struct GatewayText {
             switch rule {
             case .readOnly: "use the URL that accepts writes, or allow POST, PUT and DELETE"
             case .methods(let methods): "let \(methods.joined(separator: " and ")) through to the server"
+            case .paths(let prefix) where ["/cluster", "/accounts"].contains(where: prefix.hasSuffix):
+                "forward \(prefix) to the server, or pass --openapi with a document that omits it"
             case .paths(let prefix): "forward \(prefix) to the server"
             case .unknown: "forward these requests to the server"
             }

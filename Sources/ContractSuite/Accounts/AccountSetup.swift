@@ -68,6 +68,11 @@ struct AccountSetup: Sendable {
             }
         }
         if target.account == nil, target.staysInAccount { throw CouldNotRun("no account was given: give --account-id") }
+        // Such a server probably has accounts, and most checks cannot run in its System account.
+        let hidden = recorder.state.withLock { $0.routes.hidden }
+        if target.account == nil, !hidden.isDisjoint(with: ["getAccount", "createAccount"]) {
+            throw CouldNotRun("a gateway hides /accounts, so the suite cannot create an account: give --account-id")
+        }
         let account = target.account ?? 1
         try await spareSystemAccount(admin, account)
         return (nil, account)

@@ -5,6 +5,8 @@ import OpenAPIContract
 struct MissingRoutes: Sendable {
     /// Maps each missing operation's ID to the first exchange that showed it to be missing.
     private var missing: [String: RecordedExchange] = [:]
+    /// The missing operations that the server may have, because a gateway has responded in its place.
+    private(set) var hidden: Set<String> = []
     private var served: Set<String> = []
     /// The deprecated operations whose absence a skipped check has reported.
     var reportedAsOptional: Set<String> = []
@@ -43,6 +45,7 @@ struct MissingRoutes: Sendable {
         let isUnrouted = exchange.isUnrouted || operation.isOmitted && exchange.status == 405
         guard isUnrouted || isHidden, !served.contains(operationID) else { return false }
         missing[operationID] = missing[operationID] ?? exchange
+        if !isUnrouted { hidden.insert(operationID) }
         return true
     }
 

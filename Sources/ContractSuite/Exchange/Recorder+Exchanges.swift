@@ -34,7 +34,10 @@ extension Recorder {
             }
             (response, exchange, rest) = second
         }
-        note(exchange, isDocumented: isDocumented, isHidden: await isHidden(request, exchange, timeout: timeout))
+        let isHidden = await isHidden(request, exchange, timeout: timeout)
+        note(exchange, isDocumented: isDocumented, isHidden: isHidden)
+        // The client would follow the redirect to the gateway's login.
+        if isHidden, case .redirect = GatewayFault(exchange) { throw .unreachable(SkipReason.missingRoute) }
         try await Self.pause(rest)
         try await RowGuard(recorder: self, timeout: timeout).confirmRows(createdBy: request, response)
         return response
@@ -131,11 +134,15 @@ extension Recorder {
             do throws(TransportError) {
                 response = try await transmit(permitted, timeout)
             } catch {
-                if isRecorded, error != .cancelled {
-                    noteSilence(request, error, timeout, took: ContinuousClock.now - started)
-                    // If only this route is closed, the health check's response keeps the run going.
-                    if error != .timedOut, unprovenOperation(of: request) != nil { _ = await isUp(timeout: timeout) }
+                guard isRecorded, error != .cancelled else { throw error }
+                let took = ContinuousClock.now - started
+                if error != .timedOut, await isAlwaysClosed(request, timeout: timeout) {
+                    note(recorded(request, nil, took: took), isDocumented: true, isHidden: true)
+                    throw error
                 }
+                noteSilence(request, error, timeout, took: took)
+                // If only this route is closed, the health check's response keeps the run going.
+                if error != .timedOut, unprovenOperation(of: request) != nil { _ = await isUp(timeout: timeout) }
                 throw error
             }
             if isRecorded, let reason = response.repeatedAfter { noteRepeat(of: request, after: reason) }

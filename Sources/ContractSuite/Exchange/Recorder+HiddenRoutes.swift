@@ -54,6 +54,15 @@ extension Recorder {
         return isRefused
     }
 
+    /// For a scenario's request whose connection was closed: whether its operation may be absent, and the same happens
+    /// without a login while the server is up. The API itself would return 401.
+    func isAlwaysClosed(_ request: TransportRequest, timeout: Duration) async -> Bool {
+        guard unprovenOperation(of: request)?.isOmitted == true, operation(request.method, url: request.url) != nil,
+            await isUp(timeout: timeout)
+        else { return false }
+        return await tryRoute(TransportRequest(method: "GET", url: request.url, headers: []), timeout: timeout) == nil
+    }
+
     /// Whether a gateway has denied or redirected a scenario's request to an operation that may be absent.
     func isHidden(_ request: TransportRequest, _ exchange: RecordedExchange, timeout: Duration) async -> Bool {
         guard let operation = unprovenOperation(of: request), operation.isOmitted else { return false }

@@ -7,8 +7,9 @@ import WireJSON
 ///
 /// It sends only GETs, and none is part of the report. Observed: observed 12 (G1 to G3).
 struct QuietWait {
-    static let remedy =
-        "Run it while nobody uses the node. If the node is cured or does not have this fault, set "
+    static let remedy = "Run it while nobody uses the node. \(waiver)"
+    private static let waiver =
+        "If the node is cured or does not have this fault, set "
         + "\"running-jobs-are-requeued\": false in the quirks of a profile file (see real-clusters.md)"
 
     /// A node that responds to nothing for this long has ended.
@@ -54,6 +55,7 @@ struct QuietWait {
         let limit = max(options.timeout * 3, .seconds(90))
         let text = TestContext.text(limit)
         var obstacle = try await read()
+        if obstacle != nil, readablePaths.isEmpty { try await ruleOutGateway() }
         let began = (onServer: now, here: ContinuousClock.now)
         var announced: Set<String> = []
         while let (goal, finding) = obstacle {
@@ -72,6 +74,17 @@ struct QuietWait {
             isOverdue = max(.milliseconds((now - began.onServer).milliseconds), .now - began.here) >= limit
             obstacle = try await read()
         }
+    }
+
+    /// Waiting is of no use if a gateway keeps failing this route while the server is up.
+    private func ruleOutGateway() async throws(CouldNotRun) {
+        let response = await recorder.tryRoute(request("cluster/list-nodes"), timeout: options.timeout)
+        if let response, response.isFromAPI || !(502...504).contains(response.status) { return }
+        guard await recorder.isUp(timeout: options.timeout) else { return }
+        throw CouldNotRun(
+            "/cluster/list-nodes gets \(response.map { "a \($0.status) from a gateway" } ?? "no response"), so this run "
+                + "cannot tell whether it could end a restarted node. Nothing was written. "
+                + "If a gateway hides /cluster, let it return 403 or 404. \(Self.waiver)")
     }
 
     private mutating func hasEnded() async -> Bool {
@@ -161,10 +174,13 @@ struct QuietWait {
         throw Unavailable(path: path, status: nil)
     }
 
-    private mutating func get(_ path: String) async -> RawResponse? {
-        let request = TransportRequest(
+    private func request(_ path: String) -> TransportRequest {
+        TransportRequest(
             method: "GET", url: "\(admin.baseURL)/api/v1/\(path)", headers: RawCaller.client(admin).headers)
-        guard let response = try? await recorder.once(request, timeout: options.timeout) else { return nil }
+    }
+
+    private mutating func get(_ path: String) async -> RawResponse? {
+        guard let response = try? await recorder.once(request(path), timeout: options.timeout) else { return nil }
         lastResponse = .now
         return RawResponse(response)
     }

@@ -1,4 +1,5 @@
 import ContractReport
+import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
@@ -48,7 +49,9 @@ struct ClientForms {
 
     /// A client that streams its body sends no length. The real server is Go's `net/http`, which reads both forms.
     private func checkChunks() async throws(Stop) {
-        for row in [rows.project, rows.executor] { try await expectEffectOfChunks { rows.creation(like: row) } }
+        for row in [rows.project, rows.executor, rows.job] {
+            try await expectEffectOfChunks { rows.creation(like: row) }
+        }
         for row in [rows.project, rows.executor, rows.localJob] {
             try await expectEffectOfChunks { rows.update(of: row) }
         }
@@ -61,8 +64,9 @@ struct ClientForms {
         request.isChunked = true
         try await test.check("\(request.operationID) reads a chunked body", request.operationID) {
             let response = try await rows.send(request)
+            // This check's message has the remedy, whoever has refused the chunks.
+            if (400..<500).contains(response.status) || response.status == 501 { test.recorder.ignoreLastResponse() }
             if [411, 501].contains(response.status) {
-                test.recorder.ignoreLastResponse()
                 throw test.skipped(because: "the server refuses a chunked body with \(response.status)")
             }
             if try await hasEffect(request, response) { return }
@@ -71,7 +75,7 @@ struct ClientForms {
                 try test.expect(await hasEffect(usual, rows.send(usual)), "a success")
             } catch { throw test.skippedForSetUp(error) }
             throw Mismatch(
-                expected: "a chunked body to have the effect of one with a length",
+                expected: "a chunked body to have the effect of one with a length, or status 411 or 501",
                 found: "status \(response.status)\(response.status < 300 ? " without that effect" : "")",
                 source: response.source)
         }
@@ -79,9 +83,14 @@ struct ClientForms {
 
     private func hasEffect(_ request: Request, _ response: RawResponse) async throws -> Bool {
         guard response.status < 300 else { return false }
-        let id = request.method == "POST" ? "/\(CreatedRows.id(of: response.data) ?? RowID.unknown)" : ""
-        guard let row = await rows.test.probeByReading(request.path + id)?.data else {
-            throw rows.test.skipped(because: "the row cannot be read")
+        let test = rows.test
+        var id = CreatedRows.id(of: response.data)
+        if response.status == 202, let task = response.taskID {
+            id = try? await test.jobs(ofTask: task, by: test.client).first?.id
+        }
+        let path = request.path + (request.method == "POST" ? "/\(id ?? RowID.unknown)" : "")
+        guard let row = await test.probeByReading(path)?.data else {
+            throw test.skipped(because: "the row cannot be read")
         }
         // The real server stores no author of a project.
         return (request.fields ?? [:]).allSatisfy { $0.key.hasSuffix("By") || row[$0.key] == $0.value }
