@@ -121,7 +121,7 @@ struct HiddenRouteTests {
         let error = await #expect(throws: CouldNotRun.self) {
             try await report(rule, scopes: nil, only: ["health"], account: nil)
         }
-        #expect("\(try #require(error))".hasSuffix("cannot create an account: give --account-id"))
+        #expect("\(try #require(error))".contains("cannot create an account: give --account-id"))
     }
 
     @Test(arguments: [(Rule.nginx("503"), Scope.read), (.nginx("444"), .read), (.haproxy("deny"), .admin)])

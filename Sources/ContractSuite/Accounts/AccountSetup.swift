@@ -71,7 +71,9 @@ struct AccountSetup: Sendable {
         // Such a server probably has accounts, and most checks cannot run in its System account.
         let hidden = recorder.state.withLock { $0.routes.hidden }
         if target.account == nil, !hidden.isDisjoint(with: ["getAccount", "createAccount"]) {
-            throw CouldNotRun("a gateway hides /accounts, so the suite cannot create an account: give --account-id")
+            throw CouldNotRun(
+                "a gateway hides /accounts, so the suite cannot create an account: "
+                    + "give --account-id with another account than 1, the System account")
         }
         let account = target.account ?? 1
         try await spareSystemAccount(admin, account)
