@@ -48,7 +48,7 @@ struct GatewayTests {
         }
         #expect(report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
         let checks = report.checks.filter { $0.name.hasSuffix("with gzip") || $0.name.hasSuffix("a chunked body") }
-        #expect(checks.map(\.outcome) == Array(repeating: .passed, count: 9))
+        #expect(checks.map(\.outcome) == Array(repeating: .passed, count: 10))
     }
 
     @Test func aDeniedMethodIsOneFinding() async throws {
