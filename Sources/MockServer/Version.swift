@@ -1,2 +1,2 @@
 /// The version that `--version` and `GET /__admin/health` report.
-public let mockServerVersion = "0.11.0"
+public let mockServerVersion = "0.12.0"

@@ -132,10 +132,13 @@ def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
 
 @pytest.mark.parametrize(
     "release, was_split",
-    [("48bf352", True), ("8b4dae3", False)]
+    [("48bf352", True), ("3c58861", False)]
     + [
         pytest.param(each, False, marks=pytest.mark.slow)
-        for each in ("284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "48a156d", "f026547", "236a09d", "cceba55")
+        for each in (
+            "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "48a156d", "f026547", "236a09d", "cceba55",
+            "8b4dae3",
+        )
     ],
 )
 def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path, release, was_split):

@@ -38,7 +38,7 @@ package struct Recording: Sendable {
     }
 
     /// Raise it once for each release that changes a recorded response, a webhook or a prompt's result.
-    package static let revision = 14
+    package static let revision = 15
 
     /// The revision of the program that made the recording.
     package internal(set) var revision = Recording.revision
