@@ -8,6 +8,7 @@ import sys
 import time
 from dataclasses import replace
 
+import copies
 import firing
 import indexes
 import moto_peer
@@ -39,6 +40,7 @@ BENCHMARKS = [
     Benchmark("indexes", indexes.measure),
     Benchmark("idle-jobs", firing.measure_idle_jobs),
     Benchmark("deliveries", firing.measure_deliveries),
+    Benchmark("copies", copies.measure, rounds=3),
     Benchmark("prompts", prompts.measure),
     Benchmark("proxy", proxy.measure),
     Benchmark("search", search.measure),

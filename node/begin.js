@@ -6,7 +6,7 @@ const { Handlers } = require("./handlers.js");
 const { worldName } = require("./names.js");
 const { findServer, ofProcess } = require("./server.js");
 const { SweepFacts } = require("./sweep.js");
-const { date, duration, World } = require("./world.js");
+const { date, duration, withHTTPHeaders, World } = require("./world.js");
 
 const OPTIONS = [
   "seed", "now", "clock", "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "faults",
@@ -56,6 +56,7 @@ async function setUp(world, test, { seed, now, webhookTimeout, leaseTtl, acceptD
     ...test,
     options: {
       ...options,
+      faults: eachFault(options.faults),
       now: date(now),
       webhookTimeout: duration(webhookTimeout),
       leaseTtl: duration(leaseTtl),
@@ -69,10 +70,21 @@ async function setUp(world, test, { seed, now, webhookTimeout, leaseTtl, acceptD
   });
   if (seed === undefined) return begun;
   const isFile = typeof seed === "string" || typeof seed.href === "string";
-  return world.call("PUT", "test/seed", isFile ? await readFile(seed) : seed).catch((error) => {
+  const body = isFile ? await readFile(seed) : seed.faults ? { ...seed, faults: eachFault(seed.faults) } : seed;
+  return world.call("PUT", "test/seed", body).catch((error) => {
     if (isFile) error.message = `${seed}: ${error.message}`;
     throw error;
   });
+}
+
+/**
+ * Applies `withHTTPHeaders` to a list of faults, or to faults by name. The server rejects anything else.
+ * @param {unknown} faults
+ */
+function eachFault(faults) {
+  if (Array.isArray(faults)) return faults.map(withHTTPHeaders);
+  if (typeof faults !== "object" || !faults) return faults;
+  return Object.fromEntries(Object.entries(faults).map(([name, fault]) => [name, withHTTPHeaders(fault)]));
 }
 
 /**

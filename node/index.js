@@ -47,10 +47,10 @@ async function withWorld(body, options) {
  */
 async function open(context, { name, ...options } = {}) {
   const opening = new Error();
-  const origin = describePlace(), isSkipped = watchCallersSkip(origin.place);
+  const isSkipped = watchCallersSkip();
   const running = context ? undefined : runningTest();
   const known = context ? describeContext(context) : running?.identity;
-  const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? origin, options);
+  const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? describePlace(), options);
   const ending = new Ending(world, handlers, hasChecks);
   world.close = ({ failed } = {}) => ending.close(failed);
   world.attach = (t) => {

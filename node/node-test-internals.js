@@ -37,28 +37,18 @@ function wasSkipped(t) {
   return tests.some((test) => test.skipped && test.signal === t.signal);
 }
 
-/** @type {WeakMap<object, Set<string>>} The places at which hooks have created worlds, for each test. */
-const placesOfWorlds = new WeakMap();
-
 /**
  * For a world that has no context, returns a function that says whether its test has been skipped. The caller's test
- * is known only before its first `await`. Later it is one of those that are running.
- * @param {string} place The line that creates the world.
+ * is known only before its first `await`. Later it is one of those that run when the world is created or judged.
  * @returns {() => boolean}
  */
-function watchCallersSkip(place) {
+function watchCallersSkip() {
   const caller = executionAsyncResource();
   // A world that outlasts its test is shared with others.
   if (isTest(caller)) return () => caller.skipped === true && !caller.finished;
-  if (caller.hookType !== "beforeEach") return () => areSkipped(runningTests());
-  // Node 20 runs no `afterEach` for a skipped test, so the world of its `beforeEach` is judged only at the exit.
+  // The world of a `beforeEach` may be judged long after its test: Node 20 runs no `afterEach` for a skipped one.
   const owners = runningTests();
-  for (const test of owners) placesOfWorlds.set(test, (placesOfWorlds.get(test) ?? new Set()).add(place));
-  // The world is shared if the hook has run for a later test, and has not created another.
-  const inheritsWorld = (test) =>
-    isTest(test) && !test.skipped && test.startTime > owners[0].startTime && !placesOfWorlds.get(test)?.has(place) &&
-    test.parent.hooks?.beforeEach?.includes(caller) !== false;
-  return () => areSkipped(owners) && !tests.some(inheritsWorld);
+  return () => areSkipped(owners) || areSkipped(runningTests());
 }
 
 /** @param {typeof tests} owners */

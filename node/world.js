@@ -162,12 +162,7 @@ class World {
   }
 
   async fault(name, parameters = {}) {
-    const headers = parameters?.headers;
-    // JSON would drop the entries of a Headers or a Map, and write a date in a form that HTTP does not have.
-    const entries = headers?.entries?.() ?? Object.entries(headers ?? {});
-    const written = [...entries].map(([key, value]) => [key, value?.toUTCString?.() ?? value]);
-    const body = headers ? { ...parameters, headers: Object.fromEntries(written) } : parameters;
-    await this.call("PUT", `faults/${encodeURIComponent(name)}`, body);
+    await this.call("PUT", `faults/${encodeURIComponent(name)}`, withHTTPHeaders(parameters));
   }
 
   async endFaults() {
@@ -211,9 +206,20 @@ function duration(value) {
   return typeof value === "number" ? `${value}ms` : value;
 }
 
+/**
+ * JSON would drop the entries of a Headers or a Map, and write a date in a form that HTTP does not have.
+ * @param {import("./index.d.ts").Fault} [fault]
+ */
+function withHTTPHeaders(fault) {
+  if (typeof fault?.headers !== "object" || !fault.headers) return fault;
+  const entries = fault.headers.entries?.() ?? Object.entries(fault.headers);
+  const written = [...entries].map(([key, value]) => [key, value?.toUTCString?.() ?? value]);
+  return { ...fault, headers: Object.fromEntries(written) };
+}
+
 /** @param {string} text */
 function parse(text) {
   return text ? JSON.parse(text) : undefined;
 }
 
-module.exports = { date, duration, World };
+module.exports = { date, duration, withHTTPHeaders, World };

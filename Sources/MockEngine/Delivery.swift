@@ -38,6 +38,8 @@ public struct Delivery: Sendable, Identifiable {
     package var copies: WebhookCopies?
     /// Whether it is a copy that a fault added.
     package var isCopy = false
+    /// Whether it is the webhook of a manual run or a test invocation, and no copy of that.
+    package var isManual = false
     /// Says whether a redirect may lead to a `host:port`; nil allows all.
     package var allowsRedirect: (@Sendable (String) -> Bool)?
     package static let secretHeader = "X-Webhook-Secret"

@@ -39,6 +39,7 @@ struct EscapedText {
 
     func inOriginal(_ edit: TextEdit) -> TextEdit {
         let text = edit.text.flatMap { byte -> [UInt8] in
+            if byte.isOne(of: "\n") { return Array((escaping == .backslash ? "\\n" : "%0a").utf8) }
             guard byte.isOne(of: "\"\\") else { return [byte] }
             return escaping == .backslash ? [escaping.mark, byte] : Array("%\(String(byte, radix: 16))".utf8)
         }

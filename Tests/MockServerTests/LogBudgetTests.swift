@@ -1,3 +1,4 @@
+import SeededTesting
 import Testing
 import WireJSON
 
@@ -30,6 +31,18 @@ import WireJSON
             try log.row(ControlValues(["id": .int(id)]), kind: "delivery", path: "deliveries")
         }
         #expect(error.hint.hasPrefix(reason))
+    }
+
+    @Test(arguments: 1...20) func rowsInAnyOrderAreReadAndEvictedByID(_ seed: UInt64) {
+        var random = SeededGenerator(seed: seed)
+        let log = BoundedLog<Row>(in: LogBudget(maximumRows: 40))
+        var expected: [Int64] = []
+        for id in (Int64(1)...200).shuffled(using: &random) {
+            _ = log.append(Row(bytes: 1), id: id)
+            expected = (expected + [id]).sorted().suffix(40)
+            if Int.random(in: 0..<25, using: &random) == 0 { #expect(log.all.map(\.id) == expected) }
+        }
+        #expect(log.page(since: 0, limit: 200, atLeast: 0) { _ in true }.rows.map(\.id) == expected)
     }
 
     @Test func aDeallocatedLogDoesNotCountTowardsTheBudget() {

@@ -1,3 +1,4 @@
+import Foundation
 import Sockets
 import Testing
 
@@ -32,6 +33,14 @@ struct WebhookHostTests {
         ("app", "http://app:8000", true),
         ("app", "http://app.localhost", true),
         ("app", "http://webapp", false),
+        ("app", "https://our-shop.vercel.app", false),
+        ("App.", "https://our-shop.vercel.app.", false),
+        ("App.", "http://app.", true),
+        ("dev,services", "https://api.shop.services", false),
+        (".app", "https://our-shop.vercel.app", true),
+        (".app", "http://app", true),
+        ("shop.app", "https://eu.shop.app", true),
+        ("internal", "http://host.docker.internal", true),
         ("app", "http://[2001:db8::1%25.app]", false),
         ("app, Shop.Example", "https://EU.shop.example./due", true),
         ("app\n.shop.example", "https://shop.example", true),
@@ -49,7 +58,34 @@ struct WebhookHostTests {
         #expect(try hosts(list).includes(server) == isAllowed)
     }
 
-    @Test(arguments: [("app", "http://app:1", true), ("app", "http://db", false), ("*", "http://db", false)])
+    @Test(arguments: ["localhost", "test", "example", "invalid", "local", "internal", "lan", "home", "corp", "svc"])
+    func aNameThatIsNeverPublicCoversItsSubdomains(_ name: String) throws {
+        #expect(try hosts(name).includes(#require(HTTPAddress("http://shop.eu.\(name)")?.server)))
+    }
+
+    @Test(arguments: [
+        ("shop.app", "; app lists only the host of that name, and .app lists the whole domain"), ("shop.dev", ""),
+    ])
+    func aRefusalSaysHowToListADomain(host: String, advice: String) throws {
+        #expect(try hosts("app").refusal(of: host) == "not sent to \(host), which is not in --webhook-hosts\(advice)")
+    }
+
+    @Test(arguments: [("app", true), ("scheduler0", true), ("our-shop.vercel.app", false)])
+    func theListOfComposeHasOnlyItsServices(host: String, isAllowed: Bool) throws {
+        let file = URL(fileURLWithPath: #filePath).appendingPathComponent("../../../compose.yaml").standardized
+        let list = try #require(String(contentsOf: file, encoding: .utf8).firstMatch(of: /--webhook-hosts, "(.*)"/)?.1)
+        #expect(try hosts(String(list)).includes(#require(HTTPAddress("http://\(host)")?.server)) == isAllowed)
+    }
+
+    @Test func noProxyStillTakesANameForItsDomain() throws {
+        let target = try #require(HTTPAddress("http://shop.app")?.server)
+        #expect(try ForwardProxy(for: target, environment: ["http_proxy": "localhost:1", "no_proxy": "app"]) == nil)
+    }
+
+    @Test(arguments: [
+        ("app", "http://app:1", true), ("app", "http://db", false), ("app", "http://shop.app", false),
+        ("*", "http://db", false),
+    ])
     func theTargetOfForwardToCountsAsListed(target: String, url: String, isAllowed: Bool) throws {
         let server = try #require(HTTPAddress(url)?.server)
         #expect(try hosts("localhost", implied: [target]).includes(server) == isAllowed)
@@ -78,6 +114,7 @@ struct WebhookHostTests {
         ("localhost", "app", true), ("app,127.0.0.1", "APP", true), ("eu.shop.example", "shop.example", true),
         ("10.1.0.0/16", "10.0.0.0/8", true), (nil, "*", true), (nil, "localhost", false), ("*", "app", false),
         ("app", "localhost", false), ("shop.example", "eu.shop.example", false), ("10.0.0.0/8", "10.0.0.0/16", false),
+        ("app", ".app", true), (".app", "app", false), ("shop.app", "app", false),
     ])
     func aServerSuitsTestsWhoseListIsNoNarrower(server: String?, tests: String, suits: Bool) throws {
         #expect(try (server.map { try hosts($0) } ?? WebhookHosts()).isWithin(hosts(tests)) == suits)

@@ -305,7 +305,11 @@ test("a fault's headers may be a Map or a Headers, and may hold a date", async (
   const world = await newWorld(t), date = "Thu, 01 Jan 2026 00:00:00 GMT";
   for (const headers of [{ Expires: new Date(date) }, new Map([["Expires", date]]), new Headers({ Expires: date })]) {
     await world.fault("status", { headers });
-    assert.equal((await fetch(`${world.url}/api/v1/jobs`)).headers.get("expires"), date);
+    const ofOption = await newWorld(t, { faults: { status: { headers } } });
+    const ofSeed = await newWorld(t, { seed: { faults: [{ name: "status", headers }] } });
+    for (const { url } of [world, ofOption, ofSeed]) {
+      assert.equal((await fetch(`${url}/api/v1/jobs`)).headers.get("expires"), date);
+    }
   }
   await assert.rejects(world.outcomes(456, "failure", "success", "failure"), /one list/);
 });

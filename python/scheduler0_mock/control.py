@@ -94,8 +94,22 @@ def as_json(value: Any) -> Any:
     return value
 
 
-def header_value(value: Any) -> Any:
-    """A date or a duration as HTTP writes it, for example in Retry-After. A date without a zone is in UTC."""
+def with_http_headers(fault: Any) -> Any:
+    """A fault's parameters, with the dates and durations in its `headers` as HTTP writes them."""
+    if not isinstance(fault, Mapping) or not isinstance(fault.get("headers"), Mapping):
+        return fault
+    return {**fault, "headers": {name: _header_value(value) for name, value in fault["headers"].items()}}
+
+
+def seed_body(seed: Any) -> Any:
+    """A seed, with `with_http_headers` applied to its faults."""
+    if not isinstance(seed, Mapping) or not isinstance(seed.get("faults"), (list, tuple)):
+        return seed
+    return {**seed, "faults": [with_http_headers(fault) for fault in seed["faults"]]}
+
+
+def _header_value(value: Any) -> Any:
+    """A date without a zone is in UTC."""
     if isinstance(value, datetime):
         from email.utils import format_datetime
 

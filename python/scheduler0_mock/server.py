@@ -7,10 +7,10 @@ import signal
 import subprocess
 import tempfile
 from datetime import date, timedelta
-from typing import IO, Any, Dict, List, Optional, Protocol
+from typing import IO, Any, Dict, List, Optional
 from urllib.parse import quote
 
-from . import missing_path, trust
+from . import missing_path, observers, trust
 from .binary import find_program
 from .control import as_json
 from .errors import ServerError
@@ -30,14 +30,6 @@ FAULTS_VARIABLE = "SCHEDULER0_MOCK_FAULTS"
 _HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 
 
-class _Observer(Protocol):
-    """The pytest plugin, which reads a server's findings before it ends."""
-
-    def started(self, server: "Server") -> None: ...
-    def used(self, server: "Server", world: str) -> None: ...
-    def ending(self, server: "Server") -> None: ...
-
-
 class Server:
     """`scheduler0-mock serve` on a free port, or a server that runs already.
 
@@ -45,7 +37,7 @@ class Server:
     installed SDK by default, and `webhook_hosts` is that of pytest's option or of SCHEDULER0_MOCK_WEBHOOK_HOSTS.
     """
 
-    _observer: Optional[_Observer] = None
+    _observer: Optional[observers.Observer] = None
     #: The list of the pytest run.
     _webhook_hosts: Optional[str] = None
 
@@ -74,8 +66,8 @@ class Server:
     def world(self, name: Optional[str] = None) -> World:
         """The world of that name, which is made at its first use; without a name, the default world."""
         world = self._world(name)
-        if self._observer:
-            self._observer.used(self, name or "default")
+        if observer := self._observer or observers.default:
+            observer.used(self, name or "default")
         return world
 
     def _control(self, method: str, path: str, body: Any = None) -> Any:
@@ -137,8 +129,8 @@ class Server:
             self._control("POST", "test/settings", {"environment": variables})  # It fails if the server allows more.
         if self._options.get("profile_file"):
             self._api_level = self._api_level or self._control("GET", "settings")["apiLevel"]
-        if self._observer:
-            self._observer.started(self)
+        if observer := self._observer or observers.default:
+            observer.started(self)
         return self
 
     def stop(self) -> Optional[int]:
@@ -151,8 +143,8 @@ class Server:
         self._end(signal.SIGKILL)
 
     def _end(self, number: int) -> Optional[int]:
-        if self._observer:
-            self._observer.ending(self)
+        if observer := self._observer or observers.default:
+            observer.ending(self)
         process, self._process = self._process, None
         if not process or not process.stdout or self._starter != os.getpid():
             return None

@@ -292,9 +292,7 @@ class World:
 
     def fault(self, name: str, **parameters: Any) -> Fault:
         """Switches a fault of the catalogue on: `fault("status", status=503, times=1, where={"path": "/jobs"})`."""
-        if isinstance(parameters.get("headers"), Mapping):
-            parameters["headers"] = {key: control.header_value(value) for key, value in parameters["headers"].items()}
-        return read(Fault, self.call("PUT", f"faults/{_segment(name)}", members(parameters)))
+        return read(Fault, self.call("PUT", f"faults/{_segment(name)}", members(control.with_http_headers(parameters))))
 
     def faults(self) -> List[Fault]:
         return [read(Fault, row) for row in self.call("GET", "faults")["faults"]]
@@ -355,7 +353,7 @@ class World:
 
     def load(self, state: "Union[Mapping[str, Any], bytes, str, os.PathLike[str]]") -> None:
         """Replaces the world's contents with a seed or a `state()`: a mapping, a file's path, or a file's bytes."""
-        self.call("PUT", "state", read_bytes(state) if isinstance(state, (str, os.PathLike)) else state)
+        self.call("PUT", "state", read_bytes(state) if isinstance(state, (str, os.PathLike)) else control.seed_body(state))
 
     def snapshot(self, name: str = "snapshot") -> "Snapshot":
         self.call("PUT", f"snapshots/{_segment(name)}")

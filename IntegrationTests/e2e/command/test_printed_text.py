@@ -59,3 +59,12 @@ def test_replay_reports_and_the_log_escape_users_text(cli, tmp_path):
         recording["steps"][-1]["response"]["status"] = 200
         (tmp_path / "recording.json").write_text(json.dumps(recording | changes))
         assert_is_text(printed(cli, "replay", "recording.json"))
+
+
+@pytest.mark.parametrize("values", [
+    ["body=<p>Authorization: required</p>"], ["body=<p>hush-hush-hush</p>", 'headers={"X-Token":"hush-hush-hush"}'],
+])
+def test_each_value_of_a_fault_is_masked_alone(cli, values):
+    with Server() as server:
+        line = cli("faults", "on", "status", *values, "times=2", "--url", server.url).stdout
+    assert line.endswith(" times=2\n") and "hush" not in line, line

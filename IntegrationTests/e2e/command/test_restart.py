@@ -63,3 +63,13 @@ def test_every_listed_command_switches_its_fault_on(cli, scheduler0_mock):
     for _, *arguments in commands:
         cli(*arguments, "--url", scheduler0_mock.url, check=True)
     assert len(scheduler0_mock.call("GET", "faults")["faults"]) == len(commands)
+
+
+def test_faults_off_switches_nothing_on(cli, tmp_path):
+    Server(database=tmp_path / "dev.db").start().stop()
+    with Server(database=tmp_path / "dev.db", faults="status,new-field") as server:
+        assert "--faults has no effect" in server.log
+        assert cli("faults", "off", "--url", server.url).stdout == "No fault is on.\n"
+        cli("reset", "--url", server.url, check=True)
+        cli("faults", "off", "status", "--url", server.url, check=True)
+        assert cli("faults", "off", "--url", server.url).stdout == "Fault on: new-field\n"

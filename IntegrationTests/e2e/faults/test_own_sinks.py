@@ -96,3 +96,47 @@ def test_an_alias_leads_to_the_world_that_has_it_now(scheduler0_mock_worlds, cli
     world.advance(hours=2)
     assert (len(world.sink("a").received()), len(other.sink("a").received())) == (1, 2)
     assert_replays(world, cli)
+
+
+def executor_with_secret(world, url, secret):
+    fields = {"type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST", "webhookSecret": secret}
+    return call(world.url, "POST", "/api/v1/executors", {"name": "hook", "createdBy": "me", **fields})["data"]["id"]
+
+
+@pytest.mark.parametrize("secret, sent", [
+    ("hush-hush\n", None), ("hush\r\nhush-hush", None), (" hush-hush\t", "hush-hush"),
+])
+@pytest.mark.parametrize("url", ["/__sink/a", "/__sink/a?x=1"])
+def test_a_secret_with_a_line_break_fails_by_every_way(scheduler0_mock, cli, url, secret, sent):
+    world = scheduler0_mock
+    executor = executor_with_secret(world, url, secret)
+    create_jobs(world, 1, executorId=executor)
+    world.advance(hours=1)
+    world.run(1)
+    world.call("POST", "deliveries/1/send")
+    call(world.url, "POST", f"/api/v1/executors/{executor}/test-invoke", {})
+    reason = "the request was not sent, because the header X-Webhook-Secret has a line break or a NUL character"
+    assert [each.reason for each in world.deliveries()] == [None if sent else reason] * 4
+    assert [each.headers["x-webhook-secret"] for each in world.sink("a").received()] == [sent] * (4 if sent else 0)
+    assert_replays(world, cli)
+
+
+def test_such_a_secret_also_fails_while_the_clock_runs():
+    with Server() as server:
+        world = server.world()
+        create_jobs(world, 1, executorId=executor_with_secret(world, "/__sink/a", "hush\n"), spec="")
+        assert "has a line break" in world.deliveries(at_least=1)[0].reason
+
+
+@pytest.mark.parametrize("url, secrets", [
+    ("/__sink/a", ["hush", "not-the-secret", None]), ("/__sink/a?x=1", ["not-the-secret", None, "hush"]),
+])
+def test_a_resent_webhook_and_its_forged_copies_have_the_order_of_a_scheduled_one(scheduler0_mock, cli, url, secrets):
+    world = scheduler0_mock
+    create_jobs(world, 1, executorId=executor_with_secret(world, url, "hush"))
+    world.sink("a").answer(401)
+    world.fault("wrong-secret")
+    world.advance(hours=1)
+    world.call("POST", "deliveries/1/send")
+    assert [each.headers.get("x-webhook-secret") for each in world.sink("a").received()] == secrets * 2
+    assert_replays(world, cli)

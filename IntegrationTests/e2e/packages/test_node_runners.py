@@ -64,7 +64,7 @@ def test_only_a_passing_test_is_told_of_unused_set_up(project, runner):
 
 def test_a_skip_excuses_only_its_own_tests_set_up(project, node):
     _, output = run(project, node, "--test", "skips.js")
-    assert re.findall(r"unused: the fault (\w+)", output) == ["reset", "stall", "status", "starting", "garbage"], output
+    assert re.findall(r"unused: the fault (\w+)", output) == ["reset", "stall", "status", "starting"], output
 
 
 @pytest.mark.parametrize("style", ["attached", "closed", "left open", "file"])

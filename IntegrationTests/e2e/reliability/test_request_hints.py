@@ -17,6 +17,15 @@ def test_a_wrong_key_gets_a_hint_that_names_only_the_default_one(scheduler0_mock
     assert "scheduler0-mock status" in hint() and "private" not in hint()
 
 
+@pytest.mark.parametrize("value, hint", [
+    ("Bearer api-key", "X-API-Key, X-Secret-Key and X-Account-ID"), ("api-key", "X-API-Key, X-Secret-Key and"),
+    ("basic dXNlcm5hbWU6cGFzc3dvcmQ=", "Basic authentication also needs the header X-Peer"),
+])
+def test_the_hint_fits_the_kind_of_authorization(scheduler0_mock, value, hint):
+    requests.get(f"{scheduler0_mock.url}/api/v1/jobs", headers={"Authorization": value, "X-Account-ID": "123"})
+    assert hint in scheduler0_mock.call("GET", "requests")["requests"][-1]["hint"]
+
+
 @pytest.mark.parametrize("path", ["/sub/__admin/reset", "/sub/api/v1/jobs", "/sub/__sink/a"])
 def test_a_slash_in_a_worlds_name_is_explained(scheduler0_mock, path):
     response = api(scheduler0_mock, "POST", path)

@@ -117,8 +117,18 @@ def test_standing_faults_hide_no_finding_of_the_sweep(pytester, monkeypatch):
     assert "sets its own faults" not in result.stdout.str()
 
 
-def test_dates_and_durations_in_headers_have_the_form_of_http(scheduler0_mock):
-    scheduler0_mock.fault("status", headers={"Expires": datetime(2026, 1, 1), "Retry-After": timedelta(seconds=2)})
+DATED = {"headers": {"Expires": datetime(2026, 1, 1), "Retry-After": timedelta(seconds=2)}}
+DATED_SEED = {"faults": [{"name": "status", **DATED}]}
+
+
+@pytest.mark.parametrize("switch_on", [
+    pytest.param(lambda world: world.fault("status", **DATED), id="call"),
+    pytest.param(lambda world: world.load(DATED_SEED), id="load"),
+    pytest.param(id, marks=pytest.mark.scheduler0_mock(faults={"status": DATED}), id="marker"),
+    pytest.param(id, marks=pytest.mark.scheduler0_mock(seed=DATED_SEED), id="seed"),
+])
+def test_dates_and_durations_in_headers_have_the_form_of_http(scheduler0_mock, switch_on):
+    switch_on(scheduler0_mock)
     headers = requests.get(f"{scheduler0_mock.url}/api/v1/jobs", headers=LOGIN, timeout=60).headers
     assert (headers["Expires"], headers["Retry-After"]) == ("Thu, 01 Jan 2026 00:00:00 GMT", "2")
 

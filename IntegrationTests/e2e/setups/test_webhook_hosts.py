@@ -147,6 +147,38 @@ def test_own_server():
     assert shop.seen == []
 
 
+OWN_SERVER = """
+import pytest
+from scheduler0_mock import Server
+from shared import test_first as use
+
+@pytest.mark.parametrize("end", [Server.stop, Server.kill, id])
+def test_own_server(end):
+    server = Server(now="2026-01-01").start()
+    use(server.world())
+    end(server)
+"""
+
+
+@pytest.mark.parametrize("prefix, arguments", [
+    ([], ["test_own.py"]), ([], []), ([], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"]),
+    (["scheduler0-mock", "exec", "--"], ["test_own.py"]),
+], ids=["alone", "beside the fixture", "refused", "under exec"])
+def test_the_host_of_a_tests_own_server_is_named_once(project, prefix, arguments):
+    project.makepyfile(test_own=OWN_SERVER, shared=TEST)
+    result = project.run(*prefix, sys.executable, "-m", "pytest", *arguments)
+    output = result.stdout.str() + result.stderr.str()
+    assert (result.ret, output.count(HOST)) == (0, 1), output
+    assert "--scheduler0-mock-webhook-hosts" in output
+
+
+def test_status_shows_the_list(cli, guarded, scheduler0_mock):
+    with Server(webhook_hosts="app,10.0.0.0/8") as server:
+        assert "only this machine and app, 10.0.0.0/8" in cli("status", "--url", server.url).stdout
+    assert json.loads(cli("status", "--json", "--url", guarded.url).stdout)["webhookHosts"] == ["localhost"]
+    assert "this machine" not in cli("status", "--url", scheduler0_mock.url).stdout
+
+
 def test_pytest_stops_under_an_exec_without_its_list(project, shop, cli, monkeypatch):
     command = ["--", sys.executable, "-m", "pytest", "--scheduler0-mock-webhook-hosts=localhost"]
     result = cli("exec", *command, cwd=project.path)

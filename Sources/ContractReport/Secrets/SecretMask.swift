@@ -15,6 +15,14 @@ package enum SecretMask {
     /// Masks the secrets in a body or a message.
     package static func masked(text: String) -> String { SecretWalk.masked(text) }
 
+    /// Masks each text alone, so that no secret runs on into the next. A secret of one is also masked in the others.
+    package static func masked(texts: [String]) -> [String] {
+        var known = KnownSecrets()
+        for text in texts { known.collect(in: Array(text.utf8)) }
+        let masker = known.masker
+        return texts.map { masker.rewrite($0) }
+    }
+
     /// Masks a violation's `found`, which quotes the value at `pointer`.
     package static func masked(found: String, at pointer: String) -> String {
         let isSecret = pointer.utf8.split(separator: UInt8(ascii: "/")).contains { SecretName.hidesContents($0) }

@@ -24,7 +24,7 @@ package enum FaultControl {
         let names = request.body.json["standing"]?.arrayValue?.compactMap(\.stringValue) ?? []
         try FaultEntry.check(names: names)
         for name in names where !world.options.faults.contains(name) { world.options.faults.append(name) }
-        try change(request, keepsStanding: true) { _ in false }
+        try change(request, standing: world.options.faults) { _ in false }
         return ControlResponse.done
     }
 
@@ -39,14 +39,19 @@ package enum FaultControl {
     }
 
     package static func endFaults(_ request: ControlRequest) throws -> HTTPResponse {
-        try request.world.mustNotAdvance()
-        try change(request, keepsStanding: true) { _ in true }
+        let world = request.world
+        try world.mustNotAdvance()
+        let active = request.engine.faults.active.map(\.name)
+        let kept = world.options.faults.filter { active.contains($0) || world.usesOldRule(.standingFaultsReturn) }
+        try change(request, standing: kept) { _ in true }
         return ControlResponse.done
     }
 
     /// Changes and stores the faults. An untouched world stays untouched, so setting its clock still reloads the seed.
+    ///
+    /// - Parameter standing: The standing faults that must be on afterwards.
     static func change(
-        _ request: ControlRequest, adding new: ActiveFault? = nil, keepsStanding: Bool = false,
+        _ request: ControlRequest, adding new: ActiveFault? = nil, standing: [String] = [],
         removing isRemoved: (ActiveFault) -> Bool
     ) throws {
         let isUntouched = request.world.isUntouched
@@ -60,7 +65,7 @@ package enum FaultControl {
         do {
             try request.transaction { db in
                 try Raft(engine: request.engine, db: db).keepElections(of: ended)
-                if keepsStanding { try request.world.switchOnStandingFaults(db) }
+                try request.world.switchOn(standing: standing, db)
                 try request.engine.keepFaults(db)
             }
         } catch {

@@ -52,6 +52,12 @@ package enum OldRule {
     /// A sink got a manual run's webhook over HTTP, and so any whose URL was not plain. Such a webhook is a step of the
     /// recording, like one that a fault has ended.
     case someSinksAreCalledOverHTTP
+    /// A sink got a webhook that cannot be sent over HTTP, such as one whose secret has a line break.
+    case sinksTakeInvalidRequests
+    /// A sink got a resent webhook before its forged copies, even if its URL was not plain.
+    case resentWebhooksComeFirst
+    /// Switching all faults off switched on the standing ones that were off.
+    case standingFaultsReturn
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -70,6 +76,7 @@ package enum OldRule {
         case .copiesAreSentTogether: 11
         case .indirectWebhooksTakeNoTurns: 12
         case .someSinksAreCalledOverHTTP: 13
+        case .sinksTakeInvalidRequests, .resentWebhooksComeFirst, .standingFaultsReturn: 14
         }
     }
 }

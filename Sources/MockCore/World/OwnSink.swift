@@ -10,10 +10,6 @@ package struct OwnSink: Sendable {
 }
 
 extension World {
-    /// Whether every webhook for one of this world's sinks is a function call. Otherwise that is so only for a plain
-    /// URL, and not for a manual run or a test invocation.
-    package var callsSinksDirectly: Bool { isClockFrozen && !usesOldRule(.someSinksAreCalledOverHTTP) }
-
     /// The sink of this world that a webhook's URL names, if any.
     ///
     /// - Parameter isAlias: Whether another world's name leads to this world.

@@ -39,7 +39,7 @@ public struct StateLoad: Sendable {
                 try world.engine.transaction(db) {
                     try world.engine.saveClock(db)
                     try world.loadSeed(source, file: "state", db)
-                    try world.switchOnStandingFaults(db)
+                    try world.switchOn(standing: world.options.faults, db)
                 }
             }
         } catch WorldError.seed(_, let pointer, let reason) {

@@ -103,14 +103,14 @@ extension World {
             guard var seed = try seedDocument().objectValue else { throw WorldError.noObject(file: seedName) }
             if clock != nil { seed["clock"] = nil }
             try loadSeed(.json(seed), file: seedName, db)
-            try switchOnStandingFaults(db)
+            try switchOn(standing: options.faults, db)
         }
     }
 
-    /// Those of `--faults` and of a test run. A fault of the same name that is on already wins.
-    func switchOnStandingFaults(_ db: Database) throws {
-        guard !options.faults.isEmpty else { return }
-        for name in options.faults where !engine.faults.active.contains(where: { $0.name == name }) {
+    /// Switches on faults of `--faults` and of a test run. A fault of the same name that is on already wins.
+    func switchOn(standing names: [String], _ db: Database) throws {
+        guard !names.isEmpty else { return }
+        for name in names where !engine.faults.active.contains(where: { $0.name == name }) {
             engine.faults.switchOn(try FaultReader(world: self).read(row: ["name": .string(name)]))
         }
         try engine.keepFaults(db)

@@ -169,7 +169,7 @@ public final class World {
         copy.cause.at = time
         copy.headers = delivery.headers.map { $0.name == Delivery.timeHeader ? ($0.name, "\(copy.cause.at)") : $0 }
         (copy.fault, copy.cause.faults) = (nil, [])
-        (copy.copies, copy.isCopy) = (nil, false)
+        (copy.copies, copy.isCopy, copy.isManual) = (nil, false, false)
         return engine.withFaults(copy)
     }
 

@@ -9,6 +9,7 @@ enum ControlTable {
         "getHealth": .init(.server(ServerControl.health)),
         "getControlDocument": .init(.server(ServerControl.document)),
         "getCertificateAuthority": .init(.server(ServerControl.certificateAuthority)),
+        "getWebhookHosts": .init(.server(ServerControl.webhookHosts)),
         "listWorlds": .init(.server(ServerControl.listWorlds)),
         "dropWorld": .init(.server(ServerControl.dropWorld)),
         "listenToEvents": .init(.server(ServerControl.listen)),

@@ -1,3 +1,4 @@
+import ContractReport
 import MockCore
 import Sockets
 import WireJSON
@@ -22,6 +23,14 @@ enum ServerControl {
         guard certificate.hasRoot else { return AdminProblem.unknownAuthority.response }
         return HTTPResponse(
             status: 200, headers: [("Content-Type", "application/x-pem-file")], body: .text(certificate.anchor))
+    }
+
+    static func webhookHosts(_ context: ServerCall) -> HTTPResponse {
+        let list: JSON = context.worlds.webhookHosts.entries.map { .array($0.map(JSON.string)) } ?? .null
+        let unlisted = context.worlds.statistics.unlistedHosts.sorted { $0.name < $1.name }.map { host -> JSON in
+            ["host": .string(host.name), "refused": .bool(host.isRefused), "warning": .string(host.warning)]
+        }
+        return ControlResponse.json(["list": list, "unlistedHosts": .array(unlisted)])
     }
 
     static func listWorlds(_ context: ServerCall) -> HTTPResponse {

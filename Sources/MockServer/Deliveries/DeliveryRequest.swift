@@ -7,13 +7,13 @@ struct DeliveryRequest: Sendable {
         case tooMany(limit: Int)
         case badLocation(String)
         case withheld(host: String)
-        case unlisted(host: String)
+        case unlisted(reason: String)
 
         var description: String {
             switch self {
             case .tooMany(let limit): "stopped after \(limit) redirects"
             case .withheld(let host): "redirected to \(host), which the passing run did not call"
-            case .unlisted(let host): "not sent to \(host), which is not in --webhook-hosts"
+            case .unlisted(let reason): reason
             case .badLocation(let location): "redirected to \(location), which is not a valid http or https URL"
             }
         }

@@ -38,7 +38,7 @@ final class EarlyWebhooks {
         while !unanswered.insert(urgent.id).inserted { urgent.id -= 1 }
         let delivery = early.isLoggedWithRun ? actor.prepared(urgent) : urgent
         let run = EarlyWebhook.RunID(urgent)
-        let sinkResponse = actor.handToSink(delivery)
+        let sinkResponse = actor.hand(delivery, by: actor.route(of: delivery))
         let (ends, end) = AsyncStream<Void>.makeStream()
         let outcome = Task {
             defer {

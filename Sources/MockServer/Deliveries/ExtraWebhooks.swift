@@ -32,7 +32,7 @@ struct ExtraWebhooks {
         let paired = delivery.paired
         let start = clock.uptime
         let generation = world.turn.world.generation
-        let twin = Task { await ExtraWebhooks.send(paired.twin.asCopy, through: world) }
+        let twin = Task { await world.send(paired.twin.asCopy) }
         let first = await world.send(paired, sinkResponse: sinkResponse)
         let second = await withTaskCancellationHandler {
             await twin.value
@@ -48,13 +48,9 @@ struct ExtraWebhooks {
         let copy = delivery.asCopy
         let start = clock.uptime
         let generation = world.turn.world.generation
-        let delivered = await ExtraWebhooks.send(copy, through: world)
+        let delivered = await world.send(copy)
         if !world.turn.hasDropped(delivery, since: generation) { world.report(copy, delivered, since: start) }
         return delivered
-    }
-
-    private static func send(_ delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
-        await world.send(delivery, sinkResponse: world.handToSink(delivery))
     }
 }
 
@@ -89,7 +85,7 @@ extension Delivery {
 
     var asCopy: Delivery {
         var copy = self
-        copy.isCopy = true
+        (copy.isCopy, copy.isManual) = (true, false)
         return copy
     }
 

@@ -75,7 +75,7 @@ struct HTTPDeliveryClient: Sendable {
         let host = UnlistedHost(name: server.canonicalHost, isRefused: hosts.entries != nil)
         let isChosen = delivery.isForwarded && HTTPAddress(delivery.url)?.server.canonicalHost == host.name
         if host.isRefused || !isChosen { noteUnlisted(host) }
-        if host.isRefused { throw .unlisted(host: host.name) }
+        if host.isRefused { throw .unlisted(reason: hosts.refusal(of: host.name)) }
     }
 
     /// Follows redirects and returns the final response. The time limit covers all requests together.

@@ -36,13 +36,13 @@ final class ScheduledWebhooks {
         queue.append(launched)
         while !actor.isStopped, let next = queue.popStartable() {
             let delivery = actor.prepared(next)
-            let sink = early.replaces(delivery) ? nil : actor.ownSink(of: delivery)
-            if let sink, sinks.add(delivery, for: sink, in: actor) {
+            let route = early.replaces(delivery) ? .client : actor.route(of: delivery)
+            if sinks.add(delivery, by: route, in: actor) {
                 queue.started(delivery, nil)
                 // The request that has launched it must be finished first, because what follows it reads the world.
                 if !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
             } else {
-                queue.started(delivery, send(delivery, sink == nil ? nil : actor.handToSink(delivery), in: actor))
+                queue.started(delivery, send(delivery, actor.hand(delivery, by: route), in: actor))
             }
         }
     }

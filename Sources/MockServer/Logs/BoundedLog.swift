@@ -15,7 +15,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
     static var maximumBytes: Int { 32 << 20 }
 
     private struct Contents {
-        var rows = CircularBuffer<Row>()
+        var rows = OrderedRows<Row>()
         var bytes = 0
         var lastID: Int64 = 0
         var writeCount = 0
@@ -29,13 +29,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
         mutating func insert(_ row: Row) {
             lastID = max(lastID, row.id)
             writeCount += 1
-            rows.append(row)
-            var place = rows.count - 1
-            while place > 0, rows[offset: place - 1].id > row.id {
-                rows[offset: place] = rows[offset: place - 1]
-                place -= 1
-                rows[offset: place] = row
-            }
+            rows.insert(row)
         }
 
         mutating func evictOldest() {
@@ -79,7 +73,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
     /// Removes all rows, but does not restart the IDs.
     func clear() {
         contents.withLock { contents in
-            contents.rows = CircularBuffer()
+            contents.rows = OrderedRows()
             contents.searchEntries = [:]
             contents.bytes = 0
             contents.evicted = (0, 0)
@@ -89,8 +83,8 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
     func evictAll() {
         contents.withLock { contents in
-            while !contents.rows.isEmpty { contents.evictOldest() }
-            contents.rows = CircularBuffer()
+            while contents.rows.count > 0 { contents.evictOldest() }
+            contents.rows = OrderedRows()
             contents.searchEntries = [:]
         }
         budget.left(ObjectIdentifier(self))
@@ -98,7 +92,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
     // MARK: Reading
 
-    var all: [Row] { contents.withLock { Array($0.rows) } }
+    var all: [Row] { contents.withLock { Array($0.rows.sorted()) } }
 
     /// The number of rows that were ever written.
     var writeCount: Int { contents.withLock { $0.writeCount } }
@@ -108,7 +102,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
         if let entry = contents.withLock({ $0.searchEntries[row.id] }) { return entry }
         let entry = row.makeSearchEntry()
         contents.withLock { contents in
-            if let oldest = contents.rows.first, oldest.id <= row.id { contents.searchEntries[row.id] = entry }
+            if let oldest = contents.rows.firstID, oldest <= row.id { contents.searchEntries[row.id] = entry }
         }
         return entry
     }
@@ -116,7 +110,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
     /// How many rows were evicted; 0 if none of them came after the one with this ID.
     func evicted(since id: Int64) -> Int { contents.withLock { $0.evicted.lastID > id ? $0.evicted.count : 0 } }
 
-    func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.first { $0.id == id } } }
+    func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.sorted().first { $0.id == id } } }
 
     /// Returns a page of rows, oldest first, and the number that match. If that is less than `atLeast`, the next
     /// `append` reports that a long poll is waiting.
@@ -132,10 +126,10 @@ final class BoundedLog<Row: LogRow>: Clearable {
                 if rows.count < limit { rows.append(row) }
             }
             if since == nil {
-                for row in contents.rows.reversed() { take(row) }
+                for row in contents.rows.sorted().reversed() { take(row) }
                 rows.reverse()
             } else {
-                for row in contents.rows { take(row) }
+                for row in contents.rows.sorted() { take(row) }
             }
             if total < atLeast { contents.isAwaited = true }
             return (total, rows)

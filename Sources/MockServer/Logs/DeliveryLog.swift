@@ -55,7 +55,10 @@ struct DeliveryLog: WorldObserver {
         let earlier: CompletedDelivery
         do { earlier = try row(context) } catch { return error.response }
         let delivery = actor.turn.world.again(earlier.delivery)
-        let completed = await actor.deliverNow(delivery, sinkResponse: actor.handToSink(delivery))
+        let route = actor.route(of: delivery)
+        let comesFirst = route.isPlain || actor.turn.world.usesOldRule(.resentWebhooksComeFirst)
+        let sinkResponse = comesFirst ? actor.hand(delivery, by: route) : nil
+        let completed = await actor.deliverNow(delivery, sinkResponse: sinkResponse)
         guard completed.id != 0 else { return ControlError.superseded.response }
         actor.worldChanged()
         return ControlResponse.json(.object(completed.summary))

@@ -1,5 +1,6 @@
 import MockCore
 import Scheduler0MockSecrets
+import Sockets
 
 /// Assigns a distinct placeholder, or stand-in, to each secret that a user supplied. Asterisks would not do: in a
 /// replay the right password must still differ from a wrong one.
@@ -60,8 +61,10 @@ final class StandIns {
         if isNumber || length >= 16 && secret.value.allSatisfy(\.isHexDigit) {
             return "9" + String(repeating: "0", count: room - 1) + number
         }
-        let long = "masked-\(standIns.count + 1)-\(SecretWalk.hidden)"
-        let label = long.count <= length ? long : "m\(number)"
-        return label + String(repeating: "*", count: length - label.count)
+        // A webhook whose secret is not one line must also fail in a replay.
+        let lineBreak = HTTPClient.Request.isLine(secret.value) ? "" : "\n"
+        let long = "masked-\(lineBreak)\(standIns.count + 1)-\(SecretWalk.hidden)"
+        let label = long.count <= length ? long : "m\(lineBreak)\(number)"
+        return label + String(repeating: "*", count: max(0, length - label.count))
     }
 }

@@ -2,7 +2,6 @@ import CivilTime
 import ContractReport
 import HTTPSyntax
 import MockCore
-import Scheduler0MockSecrets
 import SweepPlanner
 import WireJSON
 
@@ -75,9 +74,7 @@ enum TestVerdict {
         // Node indents its stack, which would otherwise be masked as the continuation of a secret in the message.
         let frame = "\n    at "
         let parts = (error.text("text") ?? "").split(separator: frame, omittingEmptySubsequences: false)
-        var secrets = KnownSecrets()
-        for part in parts { secrets.collect(in: Array(part.utf8)) }
-        let text = parts.map { secrets.masker.rewrite(String($0)) }.joined(separator: frame)
+        let text = SecretMask.masked(texts: parts.map(String.init)).joined(separator: frame)
         let lines = text.replacing("\t", with: "    ").split(whereSeparator: \.isNewline)
         return ["the webhook handler failed\(count > 1 ? ", \(count) times" : ""):"] + lines.map { "  | \($0)" }
     }

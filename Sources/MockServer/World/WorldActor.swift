@@ -209,13 +209,13 @@ actor WorldActor {
         return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
     }
 
-    func ownSink(of delivery: Delivery) -> OwnSink? { world.ownSink(of: delivery) { isAlias($0, delivery.id) } }
+    func route(of delivery: Delivery) -> WebhookRoute {
+        WebhookRoute(of: delivery, in: world) { isAlias($0, delivery.id) }
+    }
 
-    /// Passes a webhook directly to a sink of this world. Returns nil if it has a fault or must be sent over HTTP.
-    func handToSink(_ delivery: Delivery) -> SinkResponse? {
-        guard delivery.fault == nil, let sink = ownSink(of: delivery), sink.isPlain || world.callsSinksDirectly else {
-            return nil
-        }
+    /// Passes a webhook to a sink of this world. Returns nil if its route is another one.
+    func hand(_ delivery: Delivery, by route: WebhookRoute) -> SinkResponse? {
+        guard case .sink(let sink) = route else { return nil }
         var delivery = delivery
         delivery.headers = delivery.headers.addingLogin(of: delivery.url)
         return world.hand(delivery, to: sink, wall: wall)
@@ -225,13 +225,13 @@ actor WorldActor {
     func serveSinks() { if webhooks.serveSinks(in: self) { worldChanged() } }
 
     /// Sends one webhook to its receiver, without extra copies and without logging it.
+    ///
+    /// - Parameter sinkResponse: The response of the sink, if that has got the webhook already.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
-        // Under a frozen clock a sink is deterministic, so its webhooks need not be recorded.
-        let sinkResponse = sinkResponse ?? (world.callsSinksDirectly ? handToSink(delivery) : nil)
+        let route = route(of: delivery)
+        let sinkResponse = sinkResponse ?? hand(delivery, by: route)
         if let sinkResponse, !sinkResponse.takesRealTime { return Delivered(withoutWaiting: sinkResponse) }
-        if let end = delivery.fault?.end, world.callsSinksDirectly, ownSink(of: delivery) != nil {
-            return Delivered(end)
-        }
+        if case .ended(let outcome, isRecordedStep: false) = route { return Delivered(outcome: outcome) }
         let input = begin(.webhook(delivery))
         moves.gate.webhooksInProgress += 1
         defer { moves.gate.webhooksInProgress -= 1 }

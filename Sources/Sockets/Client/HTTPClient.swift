@@ -99,7 +99,7 @@ public final class HTTPClient: Sendable {
         guard !Task.isCancelled else { throw .cancelled }
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
         let sharesConnection = pacer == nil && HTTPMethod(rawValue: request.method).isRead
-        if let problem = request.syntaxProblem { throw .unanswered("the request was not sent, because \(problem)") }
+        if let problem = request.syntaxProblem { throw .unanswered(problem) }
         let head = request.head(to: address, closes: !sharesConnection)
         let kept = sharesConnection ? idle.take(address.server) : nil
         let eventLoop = kept?.eventLoop ?? MultiThreadedEventLoopGroup.singleton.any()
@@ -123,7 +123,9 @@ public final class HTTPClient: Sendable {
 extension HTTPClient.Request {
     /// Why the method or a header cannot be sent, or nil if all are valid. The message does not quote a header's value,
     /// because it may be a secret.
-    fileprivate var syntaxProblem: String? {
+    package var syntaxProblem: String? { invalidPart.map { "the request was not sent, because \($0)" } }
+
+    private var invalidPart: String? {
         guard method.isHTTPToken else { return "\(method.debugDescription) is not a valid method" }
         for (name, value) in headers {
             guard name.isHTTPToken else { return "\(name.debugDescription) is not a valid header name" }

@@ -1,10 +1,12 @@
-/// An entry of `no_proxy`: `*`, a domain with its subdomains, an IP address or a CIDR block.
+/// An entry of a list of hosts: `*`, one name, a domain with its subdomains, an IP address or a CIDR block.
 package enum HostPattern: Hashable, Sendable {
     case everything
+    case name(String)
     case domain(String)
     case network(address: [UInt8], bits: Int)
 
-    /// Text that is no address and no block becomes a domain, whether or not a host can have that name.
+    /// Reads an entry of `no_proxy`. Text that is no address and no block becomes a domain, whether or not a host can
+    /// have that name.
     package init(_ entry: String) {
         let parts = entry.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)
         if let address = HTTPAddress.Server.addressBytes(String(parts[0])),
@@ -16,11 +18,13 @@ package enum HostPattern: Hashable, Sendable {
         }
     }
 
-    /// Whether this matches every host that `other` matches. A single host is the pattern of its own name.
+    /// Whether this matches every host that `other` matches.
     package func covers(_ other: HostPattern) -> Bool {
         switch (self, other) {
         case (.everything, _): return true
-        case (.domain(let domain), .domain(let name)): return name == domain || name.hasSuffix(".\(domain)")
+        case (.name, _): return self == other
+        case (.domain(let domain), .name(let name)), (.domain(let domain), .domain(let name)):
+            return name == domain || name.hasSuffix(".\(domain)")
         case (.network(let network, let bits), .network(let address, let otherBits)):
             guard network.count == address.count, bits <= otherBits else { return false }
             return (0..<bits).allSatisfy { bit in
@@ -35,7 +39,7 @@ package enum HostPattern: Hashable, Sendable {
     package func covers(_ server: HTTPAddress.Server) -> Bool {
         guard let address = HTTPAddress.Server.addressBytes(server.host) else {
             // An IPv6 address with a zone is in no domain, however its zone ends.
-            return server.host.contains(":") ? self == .everything : covers(.domain(server.canonicalHost))
+            return server.host.contains(":") ? self == .everything : covers(.name(server.canonicalHost))
         }
         return covers(.network(address: address, bits: address.count * 8))
     }

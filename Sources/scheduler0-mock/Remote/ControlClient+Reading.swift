@@ -31,6 +31,9 @@ extension ControlClient {
         try getIfSupported("failures\(query)")?.required("failures") ?? []
     }
 
+    /// The entries of the server's `--webhook-hosts`, if it has that option.
+    func webhookHosts() throws -> [String]? { try getIfSupported("webhook-hosts")?.optional("list") }
+
     func forwarding() throws -> Remote.Forwarding? {
         try getIfSupported("forwarding").map(Remote.Forwarding.init(from:))
     }

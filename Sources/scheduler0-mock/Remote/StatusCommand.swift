@@ -21,17 +21,22 @@ struct StatusCommand: ParsableCommand {
         let faults = try client.faults()
         let pending = try client.openWebhooks().pending
         let forwarding = try client.forwarding()
+        let hosts = try client.webhookHosts()
         let notices = try client.get("jobs?limit=1", as: Remote.JobList.self).notices
 
         let json: JSON = [
             "url": .string(url), "login": login.json, "settings": settings.json, "clock": clock.json,
             "quota": quota.json, "faults": .array(faults.faults.map(\.json)), "pending": .array(pending.map(\.json)),
             "forwarding": forwarding?.json ?? .null, "notices": .array(notices.map(JSON.string)),
+            "webhookHosts": hosts.map { .array($0.map(JSON.string)) } ?? .null,
         ]
         var rows = [["Web UI", url]] + Self.connection(url: url, login: login, settings: settings)
         rows += [["Clock", clock.description], ["Profile", settings.profile]]
         rows += Table.rows("Note", notices)
         rows += Table.rows("Forward to", Self.lines(forwarding: forwarding))
+        if let hosts {
+            rows.append(["Hosts", "webhooks reach only this machine and \(hosts.joined(separator: ", "))"])
+        }
         rows += Table.rows("Flask", Self.flaskLines(settings))
         rows += Table.rows("Faults", faults.descriptions.isEmpty ? ["none"] : faults.descriptions)
         rows += Table.rows("Quota", QuotaCommand.lines(quota))

@@ -1,9 +1,22 @@
-"""Includes the servers that tests start themselves in a run that checks or reports its findings."""
+"""Includes the servers that tests start themselves in a run's summary.
+
+A run that checks or reports its findings takes all of theirs. Any other run takes only the hosts of their webhooks.
+"""
 
 import pytest
 
+from .. import observers
 from . import run_report
+from .host_watch import HostWatch
 from .options import has_gate
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    watch = HostWatch(config)
+    config.pluginmanager.register(watch)
+    patch = pytest.MonkeyPatch()
+    patch.setattr(observers, "default", watch)
+    config.add_cleanup(patch.undo)
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

@@ -13,6 +13,7 @@ from typing import Any, Optional
 
 import pytest
 
+from .. import observers
 from ..control import query
 from ..errors import MockError, ServerError
 from ..files import real_files
@@ -103,7 +104,7 @@ class RunServers:
     def observe_all(self) -> None:
         """Observes every `Server`, including those that fixtures and tests create themselves."""
         patch = pytest.MonkeyPatch()
-        patch.setattr(Server, "_observer", self)
+        patch.setattr(observers, "default", self)
         self._config.add_cleanup(patch.undo)
 
     # Notifications from `Server`

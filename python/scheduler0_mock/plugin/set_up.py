@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from ..control import as_json, members, rfc3339
+from ..control import as_json, members, rfc3339, with_http_headers
 from ..flask_settings import normalized
 from ..server import Server
 from .options import GATES, RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variables
@@ -42,7 +42,7 @@ def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
     faults = keywords.get("faults", {})
     if not isinstance(faults, dict):
         faults = {name: {} for name in ([faults] if isinstance(faults, str) else faults)}
-    options["faults"] = {name: members(parameters) for name, parameters in faults.items()}
+    options["faults"] = {name: members(with_http_headers(parameters)) for name, parameters in faults.items()}
     options["accept"] = as_list(keywords.get("accept"))
     request = {
         **options_of_run(config),

@@ -7,6 +7,7 @@ from urllib.parse import quote
 
 import pytest
 
+from ..control import seed_body
 from ..errors import MockError
 from ..files import read_bytes
 from ..server import Server, default_api_level, unobserved_world
@@ -64,7 +65,7 @@ class WorldSetUp:
             own.is_strict = True
 
     def _load_seed(self, own: OwnWorld) -> Any:
-        seed, place = own.options["seed"], "seed"
+        seed, place = seed_body(own.options["seed"]), "seed"
         if isinstance(seed, (str, os.PathLike)):
             place = os.fspath(seed)
             seed = read_bytes(os.path.join(self._item.path.parent, place))

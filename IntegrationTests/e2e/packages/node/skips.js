@@ -50,9 +50,12 @@ describe("a world from a hook", () => {
   test("passes", () => {});
 });
 
-describe("a world that a hook creates once", () => {
+describe("a hook that closes the last test's world", () => {
   let world;
-  beforeEach(async () => void (world ??= await newWorld()));
-  test("skips", (t) => t.skip());
-  test("passes", () => world.fault("garbage"));
+  beforeEach(async () => {
+    await world?.close();
+    world = await newWorld();
+  });
+  test("skips", (t) => skip(t, world));
+  test("passes", () => {});
 });

@@ -45,8 +45,13 @@ extension Scheduler0 {
 
     private func credentialHint(_ call: HTTPRequest, _ db: Database) throws -> String {
         guard let key = call.header("X-API-Key") else {
-            guard call.header("Authorization") != nil else {
-                return "send the headers X-API-Key and X-Secret-Key; the default seed has api-key and api-secret"
+            let keys = "the default seed has api-key and api-secret"
+            guard let authorization = call.header("Authorization") else {
+                return "send the headers X-API-Key and X-Secret-Key; \(keys)"
+            }
+            guard authorization.lowercased().hasPrefix("basic ") else {
+                return "an API key is not sent in Authorization, but in the headers X-API-Key, X-Secret-Key and "
+                    + "X-Account-ID; \(keys)"
             }
             return call.header("X-Peer") == nil
                 ? "Basic authentication also needs the header X-Peer: cmd"

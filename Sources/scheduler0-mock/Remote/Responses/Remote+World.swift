@@ -137,8 +137,8 @@ extension Remote {
         }
 
         var description: String {
-            let given = parameters.filter { !$0.value.printable.isEmpty }
-            return SecretMask.masked(text: name + given.map { " \($0.key)=\($0.value.printable)" }.joined())
+            let given = parameters.filter { !$0.value.printable.isEmpty }.map { "\($0.key)=\($0.value.printable)" }
+            return SecretMask.masked(texts: [name] + given).joined(separator: " ")
         }
 
         private static let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]

@@ -1,0 +1,39 @@
+import MockCore
+import Sockets
+
+/// How a webhook gets its outcome.
+enum WebhookRoute {
+    /// The `DeliveryClient` takes it. That can take real time, and is a step of the recording.
+    case client
+    /// A sink of its own world gets it by a function call.
+    case sink(OwnSink)
+    /// It is meant for such a sink, but ends without being sent. In an older recording, that is still a step.
+    case ended(DeliveryOutcome, isRecordedStep: Bool = false)
+
+    /// The one place that decides whether a sink is called directly.
+    ///
+    /// - Parameter isAlias: Whether another world's name leads to this world.
+    init(of delivery: Delivery, in world: World, isAlias: (String) -> Bool) {
+        self = .client
+        guard let sink = world.ownSink(of: delivery, isAlias: isAlias) else { return }
+        // Under a frozen clock, a sink is part of its world. It is deterministic, so nothing needs to be recorded.
+        let isInside = world.isClockFrozen && !world.usesOldRule(.someSinksAreCalledOverHTTP)
+        if let fault = delivery.fault {
+            guard let end = fault.end, world.isClockFrozen, !world.usesOldRule(.indirectWebhooksTakeNoTurns) else {
+                return
+            }
+            self = .ended(Delivered(end).outcome, isRecordedStep: !isInside)
+        } else if let problem = delivery.syntaxProblem, !world.usesOldRule(.sinksTakeInvalidRequests) {
+            if isInside { self = .ended(.failed(reason: problem)) }
+        } else if isInside || sink.isPlain && !delivery.isManual {
+            self = .sink(sink)
+        }
+    }
+
+    /// Whether the sink gets the webhook as soon as it starts, and so before the copies that a fault adds.
+    var isPlain: Bool { if case .sink(let sink) = self { sink.isPlain } else { false } }
+}
+
+extension Delivery {
+    fileprivate var syntaxProblem: String? { HTTPClient.Request(method, url, headers: headers).syntaxProblem }
+}
