@@ -12,6 +12,7 @@ import copies
 import firing
 import indexes
 import moto_peer
+import moves
 import peers
 import prompts
 import proxy
@@ -41,6 +42,7 @@ BENCHMARKS = [
     Benchmark("idle-jobs", firing.measure_idle_jobs),
     Benchmark("deliveries", firing.measure_deliveries),
     Benchmark("copies", copies.measure, rounds=3),
+    Benchmark("moves", moves.measure),
     Benchmark("prompts", prompts.measure),
     Benchmark("proxy", proxy.measure),
     Benchmark("search", search.measure),

@@ -1,10 +1,12 @@
 """Debugging a handler with the web UI: pending webhooks, exact bodies, copying, the keyboard and Undo."""
 
+import subprocess
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from playwright.sync_api import expect
 
+from scheduler0_mock.binary import find_program
 from support import Server
 from test_page import InBrowser
 
@@ -92,11 +94,29 @@ class DebuggingTests(InBrowser):
         expect(undo).to_be_visible()
         self.world.job("coffee", "0 0 10 * * *")
         undo.click()
+        expect(page.locator("#undo")).to_contain_text("job 2 was created")
         page.get_by_role("button", name="Cancel").click()
         self.assertEqual(self.world.call("GET", "jobs")["total"], 2)
         undo.click()
         page.get_by_role("button", name="Undo everything").click()
         expect(page.locator("#jobs .job")).to_have_count(1)
+
+    def test_the_terminal_and_the_page_undo_each_others_moves(self):
+        def command(*arguments):
+            subprocess.run([find_program(), *arguments, "--url", self.world.url], check=True, capture_output=True)
+
+        page = self.live()
+        undo, newest = page.get_by_role("button", name="Undo", exact=True), page.locator("#list .line").first
+        command("advance", "1d")
+        undo.click()
+        expect(newest).to_contain_text("Undone")
+        page.click("[data-move=P1D]")
+        expect(page.locator("#say")).to_contain_text("Ran 1 run")
+        expect(newest).not_to_contain_text("Undone")
+        command("undo")
+        expect(newest).to_contain_text("Undone")
+        expect(undo).to_be_hidden()
+        expect(page.locator("#say")).not_to_contain_text("Ran 1 run")
 
     def test_undo_asks_about_a_change_during_the_advance(self):
         resume, page = self.paused_handler(), self.live()

@@ -174,18 +174,19 @@ class PageTests(InBrowser):
         expect(page.locator("#thenDate")).to_contain_text("Next run")
         self.assertEqual(self.now(), "2026-01-01T09:30:00Z")
 
-    def test_each_tab_undoes_its_own_move(self):
+    def test_any_tab_undoes_the_last_move(self):
         self.world.freeze("2026-01-01T08:30:00Z")
         first, second = self.live("#zone=UTC"), self.live("#zone=UTC")
         for page, date in [(first, "Friday 2"), (second, "Saturday 3")]:
             page.click("[data-move=P1D]")
             expect(page.locator("#say")).to_contain_text("Nothing ran")
             expect(second.locator("#date")).to_contain_text(date)
-        first.get_by_role("button", name="Undo", exact=True).click()
-        expect(first.locator("#note")).to_have_text("Back at Thu 1 Jan 08:30")
+        for page, time in [(first, "Fri 2 Jan 08:30"), (second, "Thu 1 Jan 08:30")]:
+            page.get_by_role("button", name="Undo", exact=True).click()
+            expect(page.locator("#note")).to_have_text(f"Back at {time}")
         self.assertEqual(self.now(), "2026-01-01T08:30:00Z")
-        second.close(run_before_unload=True)
-        self.assertLessEqual(len(self.world.call("GET", "snapshots")["snapshots"]), 1)
+        expect(first.get_by_role("button", name="Undo", exact=True)).to_be_hidden()
+        self.assertEqual(self.world.call("GET", "snapshots")["snapshots"], [])
 
     def test_many_jobs_leave_the_journal_in_reach(self):
         self.world.freeze("2026-01-01T08:30:00Z")

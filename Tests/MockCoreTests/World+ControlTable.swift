@@ -7,7 +7,7 @@ import OpenAPIContract
 extension World {
     /// The core's part of the operations to which the server adds steps of its own.
     private static let innerHandlers: [String: ControlHandler] = [
-        "resetWorld": StateControl.resetWorld,
+        "resetWorld": StateControl.resetWorld, "undoClock": ClockControl.undoClock,
         "listResources": ResourceControl.listResources,
         "setState": { request in
             let world = request.world

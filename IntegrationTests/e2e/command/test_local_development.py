@@ -15,6 +15,7 @@ from scheduler0 import NewClient
 from scheduler0.types import PromptJobRequest
 from support.checkout import ROOT
 from support.login import LOGIN
+from support.terminal import on_terminal
 
 from scheduler0_mock import Server
 
@@ -250,3 +251,18 @@ def test_one_exec_restores_the_backup_of_an_earlier_one(cli, tmp_path):
     run("""/__admin/jobs -d '{"spec":"@daily","data":"kept"}'""", "/api/v1/cluster/backup -X POST")
     [backup] = (tmp_path / "backups").iterdir()
     assert '"kept"' in run(f"""/api/v1/cluster/restore -d '{{"filePath":"{backup.name}"}}'""", "/__admin/jobs")
+
+
+def test_a_terminal_shows_a_jobs_runs_in_its_own_zone(scheduler0_mock, program, cli):
+    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "timezone": "Europe/Berlin"})
+    scheduler0_mock.advance(days=1)
+    command = ["jobs", "1", "--url", scheduler0_mock.url]
+    times = re.findall(r"Jan 2026 (\S+ \S+)", "\n".join(on_terminal([program, *command], 120)))
+    assert times == ["09:00:00 Europe/Berlin"] * 5
+    assert "2026-01-02T08:00:00Z" in cli(*command).stdout
+
+
+@pytest.mark.scheduler0_mock(faults=["slow", "new-field"], accept_difference="unused")
+def test_faults_off_says_which_fault_is_off(scheduler0_mock, cli):
+    printed = [cli("faults", "off", name, "--url", scheduler0_mock.url).stdout for name in ("slow", "new-field")]
+    assert printed == ["Fault off: slow\nFault on: new-field\n", "No fault is on.\n"]

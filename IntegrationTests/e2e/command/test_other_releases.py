@@ -86,3 +86,17 @@ def test_a_failed_query_is_not_an_empty_list(tmp_path):
             database.execute("ALTER TABLE executors RENAME TO lost")
         response = Request("GET", "/__admin/forwarding", {}).send(server.url)
     assert (response.status, b"no such table: executors" in response.body) == (500, True)
+
+
+def test_a_server_without_a_history_of_moves_still_advances(cli, url):
+    def respond(request):
+        is_new = any(name in request.target for name in ("undo", "clock/history", "deliveries/failed", "webhook-hosts"))
+        return Response(400, b'{"error": "unknown"}') if is_new else request.send(url)
+
+    with gateway(respond) as server:
+        for command in ("clock real", "advance 1d", "clock freeze 2040-01-01", "run 1 1", "resend 1 2", "status"):
+            done = cli(*command.split(), "--url", server.url)
+            assert (done.returncode, "undo" in done.stdout + done.stderr) == (0, False), (command, done.stderr)
+        for command in ("undo", "resend --failed"):
+            done = cli(*command.split(), "--url", server.url)
+            assert (done.returncode, f"too old for '{command}'" in done.stderr) == (2, True)

@@ -42,6 +42,8 @@ protocol MockedAPI: AnyObject {
     func holdUnrunnableJobs(_ db: Database) throws
     /// Plans the held jobs that can run under the current settings.
     func releaseHeldJobs(_ db: Database) throws
+    /// The tables whose changes an undo would discard.
+    var comparedTables: [ComparedTable] { get }
 
     // MARK: State document
 

@@ -15,6 +15,7 @@ final class SharedState {
     var droppedJobs: [String] = []
     var forwarding: Forwarding?
     var muted = MutedJobs()
+    var endedJobs = EndedJobs()
 
     init(_ options: WorldOptions) {
         quirks = options.chosenQuirks

@@ -28,9 +28,7 @@ package enum SnapshotControl {
     package static func restoreSnapshot(_ request: ControlRequest) throws -> HTTPResponse {
         guard let copy = request.world.snapshots[request.name] else { throw missing(request.name) }
         try request.world.mustNotAdvance()
-        let backups = try request.access { try BackupNames(api: request.scheduler0, db: $0).used() }
-        try copy.restore(into: request.world)
-        try request.access { try BackupNames(api: request.scheduler0, db: $0).remember(backups) }
+        try request.world.restore(copy)
         return ControlResponse.done
     }
 

@@ -21,6 +21,7 @@ package enum StateControl {
     package static func resetWorld(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
         try request.world.resetToSeed()
+        request.world.forgetMoves(because: "the world has been reset")
         return ControlResponse.done
     }
 }

@@ -20,7 +20,7 @@ extension World {
     public var isAdvancing: Bool { engine.advance != nil }
 
     /// Starts an advance. If it throws, the clock has not moved and no job has run.
-    func beginAdvance(_ body: ControlValues) throws {
+    func beginAdvance(_ body: ControlValues, isUndoable: Bool) throws {
         guard engine.clock.isFrozen else {
             throw ControlError(
                 status: 409, error: "the clock is not frozen",
@@ -28,6 +28,7 @@ extension World {
         }
         let target = try target(body)
         try checkExtent(until: target)
+        if isUndoable { try saveMove() }
         var advance = Advance(from: engine.clock.latest, target: target)
         advance.waitsForWorkers = body.flag("waitForWorkers")
         engine.begin(advance)

@@ -24,6 +24,15 @@ extension FlaskAPScheduler: MockedAPI {
         if engine.clock.latest < before { try FlaskPlanner(api: self, db: db).planAgain(setBackFrom: before) }
     }
 
+    var comparedTables: [ComparedTable] {
+        [
+            ComparedTable(
+                noun: "job", table: "flask_jobs", key: "number", name: "'\(FlaskRuns.prefix)' || id",
+                ignored: ["next_run"], isOff: "next_run IS NULL", jobSource: jobSource),
+            ComparedTable(noun: "function stub", table: "flask_functions", key: "name"),
+        ]
+    }
+
     // MARK: Jobs
 
     var jobSource: Int64 { FlaskRuns.number }

@@ -21,13 +21,31 @@ struct Snapshot: Sendable {
 
     var byteCount: Int { contents?.byteCount ?? 0 }
 
-    func restore(into world: World) throws {
+    /// Reads the copy, without changing the world.
+    func read<Value>(in world: World, _ body: (Database) throws -> Value) throws -> Value {
+        try store(beside: world).access(body)
+    }
+
+    private func store(beside world: World) throws -> Store {
         guard let contents else {
             throw ControlError(
                 status: 409, error: "the recording has only the name of this snapshot", hint: "save a new one")
         }
-        try world.replaceContents(with: world.engine.store.sibling(holding: contents))
+        return try world.engine.store.sibling(holding: contents)
+    }
+
+    func restore(into world: World) throws {
+        try world.replaceContents(with: store(beside: world))
         world.scheduler0.quirkState = quirkState
         StandingWarnings.restate(in: world.scheduler0)
+    }
+}
+
+extension World {
+    /// Restores a snapshot of this world. The names of later backups stay taken, because their files remain.
+    func restore(_ snapshot: Snapshot) throws {
+        let backups = try engine.store.access { try BackupNames(api: scheduler0, db: $0).used() }
+        try snapshot.restore(into: self)
+        try engine.store.access { try BackupNames(api: scheduler0, db: $0).remember(backups) }
     }
 }

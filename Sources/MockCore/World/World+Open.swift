@@ -41,7 +41,10 @@ extension World {
             try checkForwardPath(db)
             return isNew
         }
-        if !isNew { resumedCheckpoint = Result { try Checkpoint(of: self) } }
+        if !isNew {
+            resumedCheckpoint = Result { try Checkpoint(of: self) }
+            forgetMoves(because: "the moves of the clock are kept in memory, and the server has been restarted")
+        }
         engine.catchUp()
         if isNew { noteSeeded() }
     }
@@ -159,7 +162,7 @@ extension World {
 
     func releaseHeldJobs(_ db: Database) throws { for api in apis { try api.releaseHeldJobs(db) } }
 
-    private func storedFaults(_ db: Database) throws -> [ActiveFault] {
+    func storedFaults(_ db: Database) throws -> [ActiveFault] {
         let rows = try engine.value("faults", db).map { try JSON.parse($0) }?.arrayValue ?? []
         return try rows.map(FaultReader(world: self).read(row:))
     }

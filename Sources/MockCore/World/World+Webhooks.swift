@@ -1,4 +1,4 @@
-import CivilTime
+package import CivilTime
 import Scheduler0API
 package import WireJSON
 
@@ -14,6 +14,17 @@ extension World {
     /// The highest `retryMax` among the delivery's jobs.
     package func retryMax(of delivery: Delivery) throws -> Int64 {
         try jobs(of: delivery).map { $0.retryMax }.max() ?? 0
+    }
+
+    /// Whether a job's run of that time has begun and not ended, as when it waits for a retry.
+    package func isUnfinished(run: Instant, of job: JSON) throws -> Bool {
+        try engine.store.access { db in
+            try apis.contains { api in
+                let schedules = Schedules(engine: engine, db: db, source: api.jobSource)
+                let schedule = try api.jobNumber(job, db).flatMap(schedules.find)
+                return schedule?.hasBegun == true && schedule?.runAt == run
+            }
+        }
     }
 
     /// Whether the fault `webhook-late` can apply to this delivery's run.

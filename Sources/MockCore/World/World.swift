@@ -14,6 +14,8 @@ public final class World {
     let flask: FlaskAPScheduler
     let apis: [any MockedAPI]
     var snapshots: [String: Snapshot] = [:]
+    var history = ClockHistory()
+    var undoneMoves: UndoneMoves?
     var resumedCheckpoint: Result<Checkpoint, any Error>?
     var sinkUsage: Sinks.Usage?
     /// The store's change count just after the seed was loaded.

@@ -34,6 +34,8 @@ enum ControlTable {
         "getClock": .init(.core(ClockControl.getClock), .readsClock),
         "setClock": .init(.core(ClockControl.setClock), .setsClock, loadsSeed: false),
         "advanceClock": .init(.core(ClockControl.advanceClock), .advancesClock),
+        "getClockHistory": .init(.core(ClockControl.getClockHistory), isObserved: false),
+        "undoClock": .init(.world(WorldControl.undo), isRecorded: false, event: "clock"),
         "endAdvance": .init(.world(WorldControl.endAdvance)),
 
         // Jobs
@@ -88,6 +90,7 @@ enum ControlTable {
         "getRequestsAsHAR": .init(.world(RequestLog.archive), isRecorded: false),
         "forgetRequests": .init(.turn(RequestLog.clear)),
         "listDeliveries": .init(.world(DeliveryLog.list), isRecorded: false),
+        "listFailedRuns": .init(.turn(FailedWebhooks.list), isRecorded: false),
         "listPendingDeliveries": .init(.turn(PendingDeliveries.list), isObserved: false),
         "listFailures": .init(.turn(FailureLog.list), isObserved: false),
         "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),

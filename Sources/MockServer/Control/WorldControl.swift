@@ -26,6 +26,15 @@ enum WorldControl {
         return await runInCore(StateControl.resetWorld, context, actor)
     }
 
+    /// Only an undo that has happened is recorded, because a refusal can depend on moves before the recording began.
+    static func undo(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        let response = await runInCore(ClockControl.undoClock, context, actor)
+        guard let undone = actor.turn.world.takeUndoneMoves() else { return response }
+        context.world.deliveries.markUndone(undone.webhooks)
+        context.world.recorder.addUndo(of: undone, body: context.call.body.json, response, in: actor.turn.observed)
+        return response
+    }
+
     /// Parses the state document outside the actor, so that the world can serve requests meanwhile.
     static func loadState(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let world = actor.turn.world

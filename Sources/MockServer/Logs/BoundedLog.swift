@@ -70,6 +70,18 @@ final class BoundedLog<Row: LogRow>: Clearable {
         return (number, isAwaited)
     }
 
+    /// `change` must keep a row's ID and size.
+    func changeAll(_ change: (inout Row) -> Void) {
+        contents.withLock { contents in
+            let rows = contents.rows.sorted()
+            contents.rows = OrderedRows()
+            for var row in rows {
+                change(&row)
+                contents.rows.insert(row)
+            }
+        }
+    }
+
     /// Removes all rows, but does not restart the IDs.
     func clear() {
         contents.withLock { contents in

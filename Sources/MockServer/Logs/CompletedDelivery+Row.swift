@@ -49,6 +49,7 @@ extension CompletedDelivery: LogRow {
         if let hint { row["hint"] = .string(hint) }
         if let redirect = delivered.redirectNote { row["redirect"] = .string(redirect) }
         if !delivery.repeatedKeys.isEmpty { row["repeatsKey"] = true }
+        if isUndone { row["undone"] = true }
         return row
     }
 

@@ -14,6 +14,10 @@ struct DeliveryLog: WorldObserver {
 
     func didReset(in turn: ObservedTurn) { rows.clear() }
 
+    func markUndone(_ webhooks: Range<Delivery.ID>) {
+        rows.changeAll { if webhooks.contains($0.delivery.id) { $0.isUndone = true } }
+    }
+
     static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         await context.world.deliveries.rows.searching(context.parameters, in: actor) { turn, isFound in
             try page(context, turn, isFound)

@@ -109,8 +109,6 @@ function letGo() {
 }
 
 // ---- moving --------------------------------------------------------------------------------------------------------
-const UNDO = `snapshots/page-undo-${Math.random().toString(36).slice(2)}`;   // each tab undoes its own move
-addEventListener("pagehide", () => { if (state.undo) { state.undo = null; call("DELETE", UNDO).catch(() => { }); } });
 async function move(to = state.aim?.at) {
   if (to === undefined || state.moving) return;
   to = Math.round(to);                                   // a clock that runs shows fractions of a millisecond
@@ -119,13 +117,11 @@ async function move(to = state.aim?.at) {
   state.aim = null; state.panTo = 0; ahead = 0; $("until").value = "";
   glide(); drawClock(); drawSay(); drawComing();
   try {
-    const setUp = await readSetUp();
-    await call("PUT", UNDO);
-    const after = await newestDelivery();
-    state.undo = { setUp, after };
-    if (state.clock.mode !== "frozen") takeClock(await call("PUT", "clock", { mode: "frozen" }));
-    const sum = await call("POST", "clock/advance", { to: iso(Math.max(to, now())) });
-    if (state.undo) state.undo.setUp = setUpAfter(sum, setUp);
+    const after = await newestDelivery(), isFrozen = state.clock.mode === "frozen";
+    // The move begins with the freeze, so that Undo lets the clock run again.
+    if (!isFrozen) takeClock(await call("PUT", "clock?undoable=true", { mode: "frozen" }));
+    const sum = await call("POST", `clock/advance?undoable=${isFrozen}`, { to: iso(Math.max(to, now())) });
+    await LOAD.history();
     const unfinished = sum.fired - sum.succeeded - sum.failed;
     const stopped = sum.stopped.filter(job => job.reason === "quota").length;
     const trouble = [sum.failed && `${sum.failed.toLocaleString("en")} failed`, unfinished > 0 && `${unfinished.toLocaleString("en")} not finished`, stopped && `the quota stopped ${many(stopped, "job")}`].filter(Boolean).join(", ");
@@ -138,19 +134,6 @@ async function move(to = state.aim?.at) {
   state.moving = null;
   drawSay(); drawClock(); drawComing(); glide(); load("clock", "jobs", "timeline", "journal");
 }
-async function undo() {
-  const { after } = state.undo;
-  state.undo = null;
-  try {
-    const last = await newestDelivery();
-    await call("POST", `${UNDO}/restore`);
-    undone.push([after, last]);
-    await call("DELETE", UNDO);
-    takeClock(await call("GET", "clock"));
-    state.said = [`Back at ${fullText(now())}`];
-  } catch (error) { fail(error); }
-  drawSay(); load("clock", "jobs", "timeline", "journal");
-}
 function fail(error) {
   state.said = [h("span", { class: "bad" }, error.message), error.hint && `(${error.hint})`];
   drawSay(); speak(error.message);
@@ -161,7 +144,7 @@ function drawSay() { keepingSelection($("say"), drawSayText); }
 function drawSayText() {
   const say = $("say"), { aim, moving, said, clock } = state;
   const isUnread = !aim?.held && $("until").value.trim() !== "";
-  const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undo, online, !!state.loaded, clock?.mode];
+  const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undoTime, online, !!state.loaded, clock?.mode];
   if (facts.every((fact, i) => fact === saying[i])) return;  // a button that is drawn anew loses the click
   saying = facts;
   const act = (words, key, onclick, kind = "act") => h("button", { class: kind, onclick }, words, key && h("kbd", {}, key));
@@ -170,9 +153,9 @@ function drawSayText() {
     h("span", { class: "sum" }, `${aim.total === undefined ? "…" : many(aim.total, "run")} until ${when(aim.at)}`),
     act("Move the clock", "↵", () => move(), "main"), act("Cancel", "Esc", letGo));
   else if (isUnread) drawNote(["Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours"]);
-  else if (said) drawNote(said, state.undo ? act("Undo", "", askToUndo) : "");
-  else drawNote([!online && state.loaded ? "The clock can be moved once the connection is back"
-    : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable"]);
+  else drawNote(said ?? [!online && state.loaded ? "The clock can be moved once the connection is back"
+    : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable"],
+    state.undoTime && online ? act("Undo", "", () => undo()) : "");
 }
 
 // ---- the buttons: a look at one previews, a click moves ----------------------------------------------------------------

@@ -83,7 +83,7 @@ function askToReset() {
 $("resetNow").addEventListener("click", async () => {
   try {
     const { message, warnings } = await call("POST", "seed/reload");
-    Object.assign(state, { undo: null, said: [message] });
+    Object.assign(state, { undoTime: null, said: [message] });
     if (state.open) open(state.open);
     drawSay();
     speak(message);

@@ -47,10 +47,8 @@ function stamp(row, above) {
   return [cell(above && sameDay(t, Date.parse(above.at)) ? "" : dateText(t), "soft day"), cell(clockText(t))];
 }
 
-/** The ID ranges of the deliveries that this tab's Undo took back. */
-const undone = [];
 const newestDelivery = async () => (await call("GET", "deliveries?limit=1")).deliveries[0]?.id ?? 0;
-const timeNote = row => undone.some(([after, last]) => row.id > after && row.id <= last) ? "Undone"
+const timeNote = row => row.undone ? "Undone"
   : state.clock && Date.parse(row.at) > now() + 1000 ? "Ran ahead" : "";
 const jobWithID = id => state.jobs.some(job => job.id === String(id)) ? `#${id} ${jobName(id)}` : `#${id}`;
 

@@ -2,7 +2,13 @@
 // Loading, living, keys. Everything the page shows comes from `load`; events say what to load anew.
 
 const LOAD = {
-  async clock() { takeClock(await call("GET", "clock")); },
+  async clock() { takeClock(await call("GET", "clock")); await LOAD.history(); },
+  async history() {
+    const { undo } = await call("GET", "clock/history");
+    // The note is about the last move, and another tab or a terminal may have made a new one or taken it back.
+    if (undo !== state.undoTime && !state.moving) state.said = null;
+    state.undoTime = undo; drawSay();
+  },
   async jobs() {
     const { jobs, total, notices = [] } = await call("GET", `jobs?limit=${MOST_ROWS}`);
     $("notices").hidden = !notices.length;
@@ -168,7 +174,7 @@ function hear(event, data) {
   } else if (event === "clock") {
     if (state.moving && !state.moving.isOurs) state.moving = null;
     takeClock(data); drawSay(); loadSoon("clock", "jobs", "timeline", "journal");
-  } else if (event === "missed") { state.undo = null; undone.length = 0; everything(); }
+  } else if (event === "missed") everything();
   else if (event === "job") loadSoon("clock", "jobs", "timeline");
   else if (event === "task") loadSoon("jobs", "journal");
   else loadSoon("journal");

@@ -18,7 +18,7 @@ LOAD.search = async filter => {
   const log = state.tab, text = searchText();
   if (!text || !["requests", "deliveries"].includes(log)) { state.found = null; return; }
   const path = `${log}?search=${encodeURIComponent(text)}&limit=${state.limit}${log === "deliveries" ? filter : ""}`;
-  const key = [path, state[log][0]?.id, state.totals[log]].join();
+  const key = [path, state[log][0]?.id, state.totals[log], state.undoTime].join();
   if (state.found?.key === key) return;
   $("search").setAttribute("aria-busy", true);
   try {

@@ -20,7 +20,7 @@ const state = {
   zoom: +address.get("zoom") || ZOOMS.Day, pan: 0, panTo: null,
   aim: null,                                             // {at, held, runs, total}: the time being chosen
   moving: null,                                          // {to, fired}: an advance under way
-  said: null, undo: null, cursor: null, limit: innerWidth < 900 ? 20 : 100,
+  said: null, undoTime: null, cursor: null, limit: innerWidth < 900 ? 20 : 100,
 };
 
 // ---- elements: text stays text, nothing here parses markup -----------------------------------------

@@ -16,6 +16,8 @@ final class Recorder: Clearable, WorldObserver {
         var failure: (reason: String, generation: Int)?
         /// The world's counters when its last reset began.
         var beforeReset: (webhooks: Delivery.ID, deliveries: Int64) = (0, 0)
+        /// The number of the clock's last move before the newest checkpoint, which holds no history of moves.
+        var lastMoveBeforeCheckpoint = 0
     }
 
     private let name: String
@@ -133,6 +135,17 @@ final class Recorder: Clearable, WorldObserver {
 
     // MARK: Starting again
 
+    /// Records an undo. If a replay would lack the move, the recording begins again with the restored world.
+    func addUndo(of undone: UndoneMoves, body: JSON, _ response: HTTPResponse, in turn: ObservedTurn) {
+        guard isEnabled else { return }
+        if undone.firstNumber > contents.withLock(\.lastMoveBeforeCheckpoint) {
+            let request = HTTPRequest(method: "POST", path: "/clock/undo", body: body.serialized())
+            return complete(append(.request(.control, request), in: turn), with: response, in: turn)
+        }
+        contents.withLock { $0.window.dropAll(because: "an undo has gone back beyond its start") }
+        takeCheckpointIfNeeded(in: turn)
+    }
+
     /// Takes a checkpoint if the window needs one. It is put off while any write is unfinished, except for an advance
     /// that is paused between two instants.
     private func takeCheckpointIfNeeded(in turn: ObservedTurn) {
@@ -158,9 +171,11 @@ final class Recorder: Clearable, WorldObserver {
         }
         do {
             start.checkpoint = try world.checkpoint()
+            let lastMove = world.lastMoveNumber
             contents.withLock { contents in
                 contents.window.addCheckpoint(start)
                 contents.failure = nil
+                contents.lastMoveBeforeCheckpoint = lastMove
             }
         } catch {
             contents.withLock { $0.failure = ("\(error)", generation) }

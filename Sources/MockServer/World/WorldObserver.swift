@@ -79,6 +79,8 @@ struct CompletedDelivery: Sendable {
     let delivery: Delivery
     let delivered: Delivered
     let took: Duration
+    /// Whether an undo has taken its run back.
+    var isUndone = false
 }
 
 extension [any WorldObserver] {

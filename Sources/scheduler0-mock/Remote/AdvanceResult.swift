@@ -25,6 +25,7 @@ struct AdvanceResult {
     let rows: [Row]
     /// The number of runs that had begun before the advance.
     let continued: Int64
+    let hasFailedWebhooks: Bool
     /// The server's advice about the webhooks that failed during the advance.
     let hints: [String]
     /// The remarks on the first 1,000 webhooks of the advance.
@@ -80,6 +81,7 @@ struct AdvanceResult {
         self.response = response
         rows = (existing + deleted).filter { $0.runs > 0 }
         continued = Int64(unfinished.count)
+        hasFailedWebhooks = webhooks.contains { !$0.isInjected }
         hints = RunCommand.hints(of: webhooks)
         remarks = Self.remarks(in: try client.webhooks(matching: "since=\(lastDelivery)&limit=1000"))
         skipped = failures.filter { $0.state == "skipped" }

@@ -25,24 +25,30 @@ struct ClockCommand: ParsableCommand {
         }
         let client = try remote.connect()
         let setting: JSON = ["mode": action == .real ? "real" : "frozen", "now": date.map(JSON.string) ?? .null]
-        let clock = try action == nil ? client.clock() : Remote.Clock(from: client.callAndWait("PUT", "clock", setting))
+        let path = try "clock" + (date == nil ? "" : client.undoableQuery())
+        let clock = try action == nil ? client.clock() : Remote.Clock(from: client.callAndWait("PUT", path, setting))
         let next = clock.nextDue.map { "Next run: \($0)" } ?? "No run is planned."
         try client.print(
             clock.json,
             or: [Self.line(clock), next]
-                + Self.note(onJobs: client.get("jobs", as: Remote.JobList.self).jobs, aheadOf: clock))
+                + Self.note(onJobs: client.get("jobs", as: Remote.JobList.self).jobs, aheadOf: clock, client))
         client.warnOfQuota()
     }
 
     static func line(_ clock: Remote.Clock) -> String { "Clock: \(clock)" }
 
     /// Explains next runs that are far away because the clock was set back.
-    static func note(onJobs jobs: [Remote.Job], aheadOf clock: Remote.Clock) -> [String] {
+    static func note(onJobs jobs: [Remote.Job], aheadOf clock: Remote.Clock, _ client: ControlClient) throws -> [String]
+    {
         let ahead = jobs.compactMap { $0.last?.at.instant }.filter { $0 > clock.now.instant }
         guard let latest = ahead.max() else { return [] }
+        var remedy = "'scheduler0-mock reset' starts again from the seed"
+        if let first = try client.clockHistory()?.firstTime, first.instant < latest {
+            remedy = "'scheduler0-mock undo --all' takes back the moves since \(first)"
+        }
         return [
             "\(PlainText.count(ahead.count, "job", "jobs")) already ran up to \(latest) before the clock was set back. "
-                + "Runs are not repeated; 'scheduler0-mock reset' starts again from the seed."
+                + "Runs are not repeated; \(remedy)."
         ]
     }
 }

@@ -31,6 +31,13 @@ extension ControlClient {
         try getIfSupported("failures\(query)")?.required("failures") ?? []
     }
 
+    func clockHistory() throws -> Remote.ClockHistory? {
+        try getIfSupported("clock/history").map(Remote.ClockHistory.init(from:))
+    }
+
+    /// The query with which a move of the clock can be undone, if the server knows it.
+    func undoableQuery() throws -> String { try clockHistory() == nil ? "" : "?undoable=true" }
+
     /// The entries of the server's `--webhook-hosts`, if it has that option.
     func webhookHosts() throws -> [String]? { try getIfSupported("webhook-hosts")?.optional("list") }
 

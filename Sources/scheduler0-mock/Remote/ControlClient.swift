@@ -24,6 +24,10 @@ struct ControlClient: Sendable {
         )
     }
 
+    func tooOld(for command: String) -> CommandFailure {
+        .cannotStart("the server is too old for '\(command)'; restart it with scheduler0-mock 0.12.0 or later")
+    }
+
     /// Sends a request, and returns the response for the caller to decode.
     @discardableResult
     func call(_ method: String, _ path: String, _ body: JSON? = .none) throws -> ResponseField {
@@ -96,11 +100,12 @@ struct ControlClient: Sendable {
         throw CommandFailure.cannotStart(message + (hint.isEmpty ? "" : "; \(hint)"))
     }
 
-    /// Returns an error's hint, with control API routes replaced by the equivalent commands.
+    /// Returns an error's hint, with control API routes and fields replaced by the equivalent commands and options.
     private static func hint(of error: JSON) -> String {
         (error["hint"] ?? .null).printable.replacing(/GET \S*\/__admin\/(jobs|faults)(?:\/catalog)? lists/) {
             "'scheduler0-mock \($0.1)' lists"
         }.replacing(/GET \S*\/__admin\/deliveries lists/, with: "'scheduler0-mock jobs ID' lists the newest of")
+            .replacing(/add "(all|force)": true/) { "add --\($0.1)" }
     }
 
     /// Prints the result as JSON with `--json`, and otherwise as lines for people.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CivilTime
+import ContractReport
 import OpenAPIContract
 import WireJSON
 
@@ -74,7 +75,8 @@ struct FaultsOff: ParsableCommand {
         let client = try remote.connect()
         try client.call("DELETE", name.map { "faults/\(PercentEncoding.segment($0))" } ?? "faults")
         let list = try client.faults()
-        client.print(list.json, or: Self.lines(list))
+        let ended = list.descriptions.isEmpty ? nil : name.map { "Fault off: \(PlainText.oneLine($0))" }
+        client.print(list.json, or: [ended].compactMap(\.self) + Self.lines(list))
     }
 
     fileprivate static func lines(_ list: Remote.FaultList) -> [String] {

@@ -32,7 +32,7 @@ struct JobDescription {
         let logged = try client.webhooks(matching: "job=\(id)&limit=\(Self.runCount)")
         webhooks = try logged.reversed().map { try client.webhook($0.id) }
         failures = try client.failures(matching: "?job=\(id)").suffix(Self.runCount).reversed()
-        lastRuns = try client.lastRuns(of: job, count: Self.runCount, webhooks: webhooks)
+        lastRuns = try client.lastRuns(of: job, count: Self.runCount, webhooks: webhooks.filter { !$0.isUndone })
     }
 
     var json: JSON {
@@ -45,19 +45,24 @@ struct JobDescription {
     }
 
     var lines: [String] {
-        let next = nextRuns.map(\.description)
-        let last = lastRuns.map { "\($0.at)  \($0.outcome)" }
+        let next = nextRuns.map(time)
+        let last = lastRuns.map { "\(time($0.at))  \($0.outcome)" }
         var sections: [Section] = [("Job", [job.id.description]), ("Status", [status])] + definition
         sections.append(("Next runs", next.isEmpty ? [job.noNextRun ?? "none"] : next))
         sections.append(("Last runs", last.isEmpty ? ["never"] : last))
         for failure in failures {
-            let line = "\(failure.last)  \(failure.maskedReason)\(failure.countSuffix)"
+            let line = "\(time(failure.last))  \(failure.maskedReason)\(failure.countSuffix)"
             sections.append((failure.state == "skipped" ? "Skipped" : "Failed", [line]))
         }
-        sections += webhooks.map { ("Webhook \($0.id)", Self.lines(of: $0)) }
+        sections += webhooks.map { ("Webhook \($0.id)", lines(of: $0)) }
         return Table(
             rows: sections.flatMap { Table.rows($0.heading, $0.lines.compactMap(\.self).filter { !$0.isEmpty }) }
         ).lines()
+    }
+
+    /// A terminal shows times in the job's own zone.
+    private func time(_ time: Remote.Time) -> String {
+        time.description(in: Zone(identifier: job.row.timezone) ?? .utc)
     }
 
     /// When the job runs, and what it does then.
@@ -70,7 +75,7 @@ struct JobDescription {
         }
         return [
             ("Data", SecretMask.masked(text: row.data.raw).escapedLines), ("Schedule", [schedule, row.spec]),
-            ("From", [row.startDate?.description]), ("Until", [row.endDate?.description]),
+            ("From", [row.startDate.map(time)]), ("Until", [row.endDate.map(time)]),
             ("Project", [row.projectID?.description]), ("Executor", executorLines),
             ("Retries", [row.retryMax > 0 ? "up to \(row.retryMax)" : "none"]),
         ]
@@ -98,17 +103,20 @@ struct JobDescription {
         return ["\(id) (\(job.row.executorName ?? ""))", target, forwarding]
     }
 
-    private static func lines(of webhook: Remote.Webhook) -> [String?] {
+    private func lines(of webhook: Remote.Webhook) -> [String?] {
         let result = webhook.status.map { "\($0) in \(webhook.duration)" } ?? webhook.reason
         let attempt = webhook.attempt > 1 ? ", attempt \(webhook.attempt)" : ""
         let body = webhook.response?.body ?? .null
         let text = body.isNull ? "" : body.stringValue ?? body.text
         let page = Terminal.current == nil ? nil : BodyExcerpt.text(ofPage: text)
-        let start = PlainText.short(page ?? text, bodyCharacters)
+        let start = PlainText.short(page ?? text, Self.bodyCharacters)
         let exceptions =
             start == text ? [] : BodyExcerpt.exceptions(in: body).filter { start.firstRange(of: $0) == nil }
-        return ["\(webhook.at)  \(result)\(attempt)\(webhook.faultSuffix)", webhook.remark]
-            + ([start] + exceptions.map { PlainText.short($0, bodyCharacters) }).flatMap(\.escapedLines)
+        return [
+            "\(time(webhook.at))  \(result)\(attempt)\(webhook.faultSuffix)\(webhook.isUndone ? ", undone" : "")",
+            webhook.remark,
+        ]
+            + ([start] + exceptions.map { PlainText.short($0, Self.bodyCharacters) }).flatMap(\.escapedLines)
     }
 }
 

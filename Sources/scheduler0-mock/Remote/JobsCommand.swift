@@ -39,12 +39,13 @@ struct JobsCommand: ParsableCommand {
             var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.row.json))]
             if !open.pending.isEmpty { json["pending"] = .array(open.pending.map(\.json)) }
             if !open.held.isEmpty { json["held"] = .array(open.held.map(\.json)) }
-            try client.print(.object(json), or: lines(jobs, of: total, clock: client.clock()))
+            try client.print(.object(json), or: lines(jobs, of: total, client))
         }
         client.warnOfQuota()
     }
 
-    private func lines(_ jobs: [ListedJob], of total: Int64, clock: Remote.Clock) -> [String] {
+    private func lines(_ jobs: [ListedJob], of total: Int64, _ client: ControlClient) throws -> [String] {
+        let clock = try client.clock()
         guard !jobs.isEmpty else { return [total == 0 ? "No jobs." : "No job matches."] }
         let isTerminal = Terminal.current != nil
         let isLong = jobs.count > Terminal.maximumRows
@@ -59,7 +60,7 @@ struct JobsCommand: ParsableCommand {
             notes += [Self.totals(jobs), "Filter with --outcome, --status or --search; 'jobs ID' describes one."]
         }
         if isTerminal { notes.append(ClockCommand.line(clock)) }
-        notes += ClockCommand.note(onJobs: jobs.map(\.row), aheadOf: clock)
+        notes += try ClockCommand.note(onJobs: jobs.map(\.row), aheadOf: clock, client)
         return table.lines() + notes.flatMap(Terminal.fitted)
     }
 

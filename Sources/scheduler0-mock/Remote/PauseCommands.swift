@@ -1,38 +1,36 @@
 import ArgumentParser
-import OpenAPIContract
 import WireJSON
 
-/// `pause`: makes a job of a running server inactive.
+/// `pause`: makes jobs of a running server inactive.
 struct PauseCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(commandName: "pause", abstract: "Make a job inactive.")
+    static let configuration = CommandConfiguration(
+        commandName: "pause", abstract: "Make jobs inactive.",
+        discussion: "If one of the IDs is unknown, no job is paused.")
 
-    @OptionGroup var target: JobTarget
+    @OptionGroup var target: JobArguments
 
     func run() throws { try target.setStatus("inactive") }
 }
 
-/// `resume`: makes a job of a running server active again.
+/// `resume`: makes jobs of a running server active again.
 struct ResumeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "resume", abstract: "Make a job active again and print its next run.")
+        commandName: "resume", abstract: "Make jobs active again and print their next runs.",
+        discussion: "If one of the IDs is unknown, no job is resumed.")
 
-    @OptionGroup var target: JobTarget
+    @OptionGroup var target: JobArguments
 
     func run() throws { try target.setStatus("active") }
 }
 
-/// The arguments of `pause` and `resume`.
-struct JobTarget: ParsableArguments {
-    @Argument(help: "The job's ID, as 'scheduler0-mock jobs' lists it.")
-    var job: String
-
-    @OptionGroup var remote: RemoteFlags
-
+extension JobArguments {
     fileprivate func setStatus(_ status: JSON) throws {
-        let client = try remote.connect()
-        let row = try Remote.Job(from: client.call("PUT", "jobs/\(PercentEncoding.segment(job))", ["status": status]))
-        var line = "Job \(row.id) is \(ListedJob(row).status)."
-        if status == "active" { line += " Next run: \(ListedJob(row).noNextRun ?? row.next?.description ?? "")" }
-        client.print(row.json, or: Terminal.fitted(line))
+        let (client, paths) = try paths(otherwise: "no job was changed")
+        try client.forEach(paths, listedAs: jobs.count > 1 ? "jobs" : nil) { path in
+            let row = try Remote.Job(from: client.call("PUT", path, ["status": status]))
+            var line = "Job \(row.id) is \(ListedJob(row).status)."
+            if status == "active" { line += " Next run: \(ListedJob(row).noNextRun ?? row.next?.description ?? "")" }
+            return SingleResult(json: row.json, lines: Terminal.fitted(line))
+        }
     }
 }

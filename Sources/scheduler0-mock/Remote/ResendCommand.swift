@@ -1,30 +1,75 @@
 import ArgumentParser
+import ContractReport
 import WireJSON
 
-/// `resend`: sends a webhook of the delivery log again.
+/// `resend`: sends webhooks of the delivery log again.
 struct ResendCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "resend", abstract: "Send a webhook again and print the receiver's response.",
+        commandName: "resend", abstract: "Send webhooks again and print the receiver's responses.",
+        usage: "scheduler0-mock resend (<webhook> ... | --failed) [options]",
         discussion: """
-            It goes to the same URL as before, even if the executor or the forwarding has changed. The job's schedule \
-            and its last outcome do not change. Exits 1 when the webhook fails.
+            A webhook goes to the same URL as before, even if the executor or the forwarding has changed. The job's \
+            schedule and its last outcome do not change. If one of the IDs is unknown, nothing is sent. Exits 1 when a \
+            webhook fails.
             """)
 
-    @Argument(help: "The webhook's ID, as 'scheduler0-mock jobs ID' and 'scheduler0-mock tail' show it.")
-    var webhook: Int64
+    @Argument(
+        help: ArgumentHelp(
+            "A webhook's ID, as 'scheduler0-mock jobs ID' and 'scheduler0-mock tail' show it.", valueName: "webhook"))
+    var webhooks: [Int64] = []
+
+    @Flag(help: "Send the last webhook of every failed run, unless a resent one has succeeded.")
+    var failed = false
 
     @OptionGroup var remote: RemoteFlags
 
+    func validate() throws {
+        guard failed == webhooks.isEmpty else { throw ValidationError("give either the IDs of webhooks or --failed") }
+    }
+
     func run() throws {
-        let client = try remote.connect()
-        let id = try client.callAndWait("POST", "deliveries/\(webhook)/send").required("id", as: Int64.self)
-        let sent = try client.webhook(id)
-        let failed = sent.hasFailed
-        let outcome = Colour(failed: failed)(failed ? "failed: \(sent.reason)" : "succeeded")
-        client.print(sent.json, or: ["Webhook \(webhook), sent again as \(id), \(outcome)"] + RunCommand.lines(sent))
-        if let url = try client.forwardedURL(ofExecutor: sent.executorID), url != sent.url {
-            client.note("A webhook keeps its URL. New ones are forwarded to \(url); 'scheduler0-mock run' sends one.")
+        let isSingle = webhooks.count == 1
+        let client = try remote.connect(refusingNewWorld: isSingle ? nil : "no webhook was sent")
+        var ids: [Int64] = failed ? try Self.failedWebhooks(client) : []
+        for id in webhooks where !ids.contains(id) { ids.append(isSingle ? id : try client.webhook(id).id) }
+        try client.forEach(ids, listedAs: isSingle ? nil : "webhooks") { try resend($0, client) }
+    }
+
+    private static func failedWebhooks(_ client: ControlClient) throws -> [Int64] {
+        guard let list = try client.getIfSupported("deliveries/failed") else {
+            throw client.tooOld(for: "resend --failed")
         }
-        if failed { throw CommandFailure.exit(1) }
+        let ids = try list.required("deliveries", as: [Remote.LogRow].self).map(\.id)
+        if let evicted = try list.optional("evicted", as: Int64.self) {
+            client.note(
+                "The log has dropped its oldest \(PlainText.count(Int(evicted), "webhook", "webhooks")), so failures among them are not sent."
+            )
+        }
+        if ids.isEmpty {
+            let isEmpty = try client.newestID(in: "deliveries") == 0
+            client.note(
+                isEmpty
+                    ? "The delivery log is empty, as after a restart or a reset; 'scheduler0-mock run' makes a new run."
+                    : "No failed run is left to resend.")
+        }
+        return ids
+    }
+
+    private func resend(_ original: Int64, _ client: ControlClient) throws -> SingleResult {
+        let id = try client.callAndWait("POST", "deliveries/\(original)/send").required("id", as: Int64.self)
+        let sent = try client.webhook(id)
+        let outcome = Colour(failed: sent.hasFailed)(sent.hasFailed ? "failed: \(sent.reason)" : "succeeded")
+        let remark = sent.faultSuffix + (sent.remark.map { ", \(Colour.yellow($0))" } ?? "")
+        let lines =
+            failed
+            ? ["Webhook \(original) of \(sent.jobIDs.webhookSubject), sent again as \(id), \(outcome)\(remark)"]
+            : ["Webhook \(original), sent again as \(id), \(outcome)"] + RunCommand.lines(sent)
+        var result = SingleResult(json: sent.json, lines: lines, hasFailed: sent.hasFailed)
+        if failed, let hint = sent.hint { result.notes.append("Hint: \(hint).") }
+        if let url = try client.forwardedURL(ofExecutor: sent.executorID), url != sent.url {
+            result.notes.append(
+                "A webhook keeps its URL. New ones are forwarded to \(url); 'scheduler0-mock run' sends one.")
+        }
+        return result
     }
 }

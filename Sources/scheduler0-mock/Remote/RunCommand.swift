@@ -1,34 +1,35 @@
 import ArgumentParser
 import ContractReport
-import OpenAPIContract
 import WireJSON
 
-/// `run`: runs one job of a running server now.
+/// `run`: runs jobs of a running server now.
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "run", abstract: "Run a job now and print the receiver's response.",
-        discussion: "The job may be paused or completed; its schedule does not change. Exits 1 when the run fails.")
+        commandName: "run", abstract: "Run jobs now and print the receiver's responses.",
+        discussion: """
+            A job may be paused or completed; its schedule does not change. If one of the IDs is unknown, no job runs. \
+            Exits 1 when a run fails.
+            """)
 
-    @Argument(help: "The job's ID, as 'scheduler0-mock jobs' lists it.")
-    var job: String
-
-    @OptionGroup var remote: RemoteFlags
+    @OptionGroup var target: JobArguments
 
     func run() throws {
-        let client = try remote.connect()
+        let (client, paths) = try target.paths(otherwise: "no job was run")
         defer { client.warnOfQuota() }
-        let result = try Remote.ManualRun(from: client.callAndWait("POST", "jobs/\(PercentEncoding.segment(job))/run"))
+        try client.forEach(paths, listedAs: target.jobs.count > 1 ? "runs" : nil) { try Self.run($0, client) }
+    }
+
+    private static func run(_ path: String, _ client: ControlClient) throws -> SingleResult {
+        let result = try Remote.ManualRun(from: client.callAndWait("POST", "\(path)/run"))
         let webhooks = try result.deliveries.map(client.webhook)
         let failed = result.state != "success"
         let outcome = Colour(failed: failed)(failed ? "failed: \(result.reason ?? result.state)" : "succeeded")
         var whole = result.fields
         whole.append("webhooks", .array(webhooks.map(\.json)))
-        client.print(
-            .object(whole),
-            or: ["Job \(result.jobID) \(outcome)"]
-                + (webhooks.isEmpty ? ["No webhook was sent."] : webhooks.flatMap(Self.lines)))
-        if let hint = result.hint { client.note("Note: \(hint).") }
-        if failed { throw CommandFailure.exit(1) }
+        let details = webhooks.isEmpty ? ["No webhook was sent."] : webhooks.flatMap(Self.lines)
+        return SingleResult(
+            json: .object(whole), lines: ["Job \(result.jobID) \(outcome)"] + details,
+            notes: result.hint.map { ["Note: \($0)."] } ?? [], hasFailed: failed)
     }
 
     /// The server's advice about these webhooks, without repetitions.

@@ -75,11 +75,12 @@ struct Terminal {
     }
 
     /// Formats a date as in `Thu 1 Jan 2026 09:00:00 UTC`.
-    static func date(_ instant: Instant) -> String {
-        let date = Zone.utc.civil(at: instant).date
+    static func date(_ instant: Instant, in zone: Zone) -> String {
+        let date = zone.civil(at: instant).date
+        let local = instant + .seconds(Int64(zone.offsetSeconds(at: instant)))
         let weekday = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][(date.daysSinceEpoch % 7 + 7) % 7]
         let month = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"][date.month - 1]
-        return "\(weekday) \(date.day) \(month) \(date.year) \(time(instant)) UTC"
+        return "\(weekday) \(date.day) \(month) \(date.year) \(time(local)) \(zone.identifier)"
     }
 
     /// Formats the time of day in UTC, as in `09:00:00`.

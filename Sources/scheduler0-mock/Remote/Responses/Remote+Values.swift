@@ -42,7 +42,12 @@ extension Remote {
         }
 
         /// The time is formatted for people on a terminal, and unchanged otherwise.
-        var description: String { Terminal.current != nil && instant.isWritable ? Terminal.date(instant) : text }
+        var description: String { description(in: .utc) }
+
+        func description(in zone: Zone) -> String {
+            let local = instant.isWritable ? instant + .seconds(Int64(zone.offsetSeconds(at: instant))) : instant
+            return Terminal.current != nil && local.isWritable ? Terminal.date(instant, in: zone) : text
+        }
     }
 
     /// A user's text, which may have secrets and control characters.

@@ -21,6 +21,7 @@ extension Remote {
         let hint: String?
         let redirect: String?
         let repeatsKey: Bool
+        let isUndone: Bool
         let milliseconds: Double
         /// Only `GET deliveries/{id}` includes this.
         let response: WebhookResponse?
@@ -41,6 +42,7 @@ extension Remote {
             hint = try field.optional("hint")
             redirect = try field.optional("redirect")
             repeatsKey = try field.optional("repeatsKey") ?? false
+            isUndone = try field.optional("undone") ?? false
             milliseconds = try field.required("milliseconds")
             response = try field.optional("answer")
         }

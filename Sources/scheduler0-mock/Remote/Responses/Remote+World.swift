@@ -34,6 +34,31 @@ extension Remote {
         }
     }
 
+    /// The response of `GET clock/history`.
+    struct ClockHistory: ResponseValue {
+        let canUndo: Bool
+        /// The time to which `undo --all` would return.
+        let firstTime: Time?
+
+        init(from field: ResponseField) throws {
+            canUndo = try field.optional("undo", as: Time.self) != nil
+            firstTime = try field.optional("undoAll")
+        }
+    }
+
+    /// The response of `POST clock/undo`.
+    struct Undo: ResponseValue {
+        let json: JSON
+        let clock: Clock
+        let discarded: [String]
+
+        init(from field: ResponseField) throws {
+            json = field.json
+            clock = try field.required("clock")
+            discarded = try field.required("discarded")
+        }
+    }
+
     struct Login: ResponseValue {
         let json: JSON
         let accountID: Int64?

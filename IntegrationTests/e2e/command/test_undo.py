@@ -1,0 +1,175 @@
+"""`undo`. `UndoTests` has the rules for changes and limits."""
+
+import json
+import re
+import subprocess
+import threading
+
+import pytest
+from support.calls import JOB, api, fill
+from support.checkout import ROOT
+from support.receivers import receiver
+
+from scheduler0_mock import Server
+
+NOW = "2026-01-01T00:00:00Z"
+JOBS = [{**JOB, "data": "tea"}, {"executorId": 456, "startDate": "+2h", "data": "once"}]
+
+
+@pytest.fixture
+def app():
+    def respond(request):
+        server.bodies.append(json.loads(request.body))
+        request.reply(server.status)
+
+    with receiver(respond) as server:
+        server.bodies, server.status = [], 200
+        yield server
+
+
+@pytest.fixture
+def start(cli, app, tmp_path):
+    """Starts a server with two jobs. Returns its world, and a function that runs a command line against it."""
+    (tmp_path / "seed.json").write_text(json.dumps({"extends": "quickstart", "jobs": JOBS}))
+    servers = []
+
+    def start(**options):
+        servers.append(Server(seed_file=tmp_path / "seed.json", forward_to=app.url, **options).start())
+
+        def run(line, code=0):
+            done = cli(*line.split(), "--url", servers[-1].url)
+            assert done.returncode == code, (line, done.stdout, done.stderr)
+            return done.stdout + done.stderr
+
+        return servers[-1], servers[-1].world(), run
+
+    yield start
+    for server in servers:
+        server.stop()
+
+
+def plans(world):
+    return world.call("GET", "clock")["mode"], [(job.next, job.status, job.last) for job in world.jobs()]
+
+
+def test_the_guides_transcript(cli, app):
+    page = (ROOT / "docs/local-development.md").read_text().replace("http://localhost:3000", app.url)
+    steps = re.findall(r"^\$ scheduler0-mock (.*)\n((?:[^$`].*\n)*)", page, re.MULTILINE)
+    assert len(steps) >= 3
+    app.status = 500
+    with Server(now=NOW, forward_to=app.url, forward_path="/hooks/due") as server:
+        server.world().call("POST", "jobs", {"spec": "0 0 9 * * *", "data": "daily report"})
+        for line, expected in steps:
+            command, _, comment = line.partition("#")
+            if "fixed" in comment:
+                app.status = 200
+            done = cli(*command.split(), "--url", server.url)
+            assert (done.stdout + done.stderr).split() == expected.split()
+
+
+@pytest.mark.parametrize("database", [None, "dev.db"])
+def test_the_same_webhooks_come_again_and_all_of_it_replays(start, app, cli, tmp_path, database):
+    _, world, run = start(now=NOW, database=database and tmp_path / database)
+    quota = run("quota")
+    run("advance 1d")
+    assert run("quota") != quota
+    assert f"{NOW} (frozen)" in (printed := run("undo")) and "same webhook keys" in printed
+    assert run("quota") == quota and run("jobs 1").count(", undone") == 1
+    assert "every move has been undone" in run("undo", 2)
+    run("advance 1d")
+    assert len(app.bodies) == 4 and app.bodies[:2] == app.bodies[2:]
+    assert [row.get("undone") for row in world.call("GET", "deliveries")["deliveries"]] == [True, True, None, None]
+    run("save bug.json")
+    assert "every response matches" in cli("replay", "bug.json").stdout
+
+
+@pytest.mark.parametrize("between", [[], ["clock real"]])
+def test_all_lets_the_clock_run_as_if_nobody_had_advanced(start, between):
+    _, world, run = start()
+    before = plans(world)
+    assert "'scheduler0-mock undo'" in run("advance 1d")
+    run("advance 2h")
+    for line in between:
+        assert "'scheduler0-mock undo --all'" in run(line)
+    assert "(real)" in run("undo --all")
+    assert plans(world) == before
+
+
+def test_a_move_after_the_clock_has_run_begins_a_series(start):
+    _, world, run = start()
+    before = plans(world)
+    for line in ("advance 1d", "clock real"):
+        run(line)
+    between = plans(world)
+    for line in ("advance 3d", "clock freeze 2040-01-01", "undo --all"):
+        run(line)
+    assert plans(world) == between != before
+    run("undo --all")
+    assert plans(world) == before
+
+
+def test_a_frozen_world_goes_back_one_move_or_to_its_first(start):
+    _, world, run = start(now=NOW)
+    before = world.state()
+    for line in ("clock freeze 2030-01-01", "advance 1d", "advance 1d", "advance 1d"):
+        run(line)
+    assert "2030-01-03T00:00:00Z" in run("undo")
+    assert json.loads(run("undo --all --json"))["clock"]["now"] == NOW
+    assert world.state() == before
+
+
+def test_a_new_job_is_lost_only_by_force(start):
+    _, world, run = start(now=NOW)
+    run("advance 1d")
+    api(world, "POST", "/api/v1/jobs", [JOB])
+    before = world.state()
+    refusal = run("undo", 2)
+    assert "job 3 was created" in refusal and "add --force" in refusal
+    assert world.state() == before
+    assert "Discarded: job 3 was created." in run("undo --force")
+    assert len(world.jobs()) == 2
+
+
+def test_reads_runs_and_resent_webhooks_need_no_force(start):
+    run = start(now=NOW)[2]
+    for line in ("advance 1d", "jobs", "run 1", "resend 1", "undo"):
+        run(line)
+
+
+def test_each_reason_for_nothing_to_undo_is_named(start, tmp_path):
+    server, world, run = start(now=NOW, database=tmp_path / "dev.db")
+    world.advance(days=1)
+    assert "has not been moved by a command" in run("undo", 2)
+    run("advance soon", 2)
+    assert "has not been moved by a command" in run("undo --all", 2)
+    run("advance 1d")
+    assert world.call("GET", "snapshots") == {"snapshots": []}
+    run("reset")
+    assert "has been reset" in run("undo", 2)
+    run("advance 1d")
+    server.stop()
+    run = start(database=tmp_path / "dev.db")[2]
+    assert "has been restarted" in run("undo", 2)
+    assert "does not exist; nothing was undone" in run("undo --world typo", 2)
+
+
+def test_an_advance_that_waits_for_a_handler_refuses_it(start, app, program):
+    _, world, run = start(now=NOW)
+    called, resume = threading.Event(), threading.Event()
+    app.respond = lambda request: (called.set(), resume.wait(60), request.reply())
+    with subprocess.Popen([program, "advance", "1d", "--url", world.url], stdout=subprocess.DEVNULL):
+        assert called.wait(60)
+        try:
+            assert "an advance is in progress" in run("undo", 2)
+        finally:
+            resume.set()
+    run("undo")
+
+
+def test_an_undo_beyond_the_start_of_the_recording_begins_a_new_one(start, cli):
+    _, world, run = start(now=NOW)
+    run("advance 1d")
+    fill(world, 18)
+    for line in ("undo", "advance 2d", "undo", "advance 1d", "save bug.json"):
+        run(line)
+    assert "every response matches" in cli("replay", "bug.json").stdout
