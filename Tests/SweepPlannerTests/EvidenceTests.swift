@@ -51,6 +51,9 @@ import Testing
             \.request.deletedJobFirst, "transient-503:createJobs", "delete create", holds: "delete create!=503",
             not: "delete create!=503 create", "delete jobs create!=503", "delete=404 create!=503"),
         Row(
+            \.request.becameRead, "transient-503:createJobs", "create", holds: "create!=302 list", not: "create!=302",
+            "create!=302 create list", "create!=302 list create", "create!=503 list", "create!=302 list@test"),
+        Row(
             \.request.lookedAtTask, "task-fails:createJobs", "create", holds: "create! jobs task",
             not: "create! task@test"),
         Row(\.request.lookedAtTask, "task-fails:createJobs", "create", holds: "create! list", not: "create! jobs list"),

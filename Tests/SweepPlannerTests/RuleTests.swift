@@ -126,6 +126,11 @@ import Testing
         } unless: {
             $0.request.deletedJobFirst = false
         },
+        Case(.writeBecameRead, .rareRequestFault, .risk) {
+            ($0.request.signal, $0.request.becameRead, $0.request.isSignalInferred) = (.error, true, true)
+        } unless: {
+            $0.request.isSignalInferred = false
+        },
         Case(.errorReported, .unavailable, .reported) {
             $0.request.signal = .error
         } unless: {

@@ -1,7 +1,6 @@
 """The options and messages that an SDK's own CI meets, and the guide that shows them."""
 
 import json
-import re
 import shlex
 import shutil
 import subprocess
@@ -10,12 +9,14 @@ from pathlib import Path
 
 import pytest
 import scheduler0
-from support.checkout import ROOT
 from support.client_packages import run, samples
 from support.raw_world import RawWorld
+from support.sdk_guide import pytest_commands
 
 API = """api() { curl -s --noproxy '*' "$SCHEDULER0_BASE_URL/api/v1$1" -H X-API-Key:api-key -H X-Secret-Key:api-secret \
-    -H "X-Account-ID:${2:-123}" -o /dev/null; }; """
+    -H "X-Account-ID:${2:-123}" -o /dev/null ${3:+-d "$3"}; }; """
+HOURLY = """api /jobs 123 '[{"projectId":123,"executorId":456,"timezone":"UTC","createdBy":"me",
+    "spec":"0 9 * * *"}]'"""
 
 
 @pytest.fixture
@@ -29,6 +30,10 @@ def execute(cli):
         ("api /prompt-requests", "--strict-requests --fail-on-differences --fail-on-ignored", 0, "old-path (1): "),
         ("api /prompt-requests", "--fail-on-hazards", 1, "to accept it: --accept-difference old-path"),
         ("api /prompt-requests", "--fail-on-hazards --accept-difference old-path", 0, "old-path (1, accepted)"),
+        ("api /job/99; api /jobs?colour=red; api /prompt-requests", "--strict", 0, "old-path (1): "),
+        ("api /jobs?limit=many", "--strict", 1, "RED"),
+        (HOURLY, "--strict", 1, "to accept it: --accept-difference cron-seconds-first"),
+        (HOURLY, "--strict --accept-difference cron-seconds-first,first-run-at-once", 0, "(1, accepted)"),
         ("api /job/99", "--fail-on-hazards", 1, "--accept-difference unknown-route"),
         ("api /jobs; api /projects", "--min-coverage 0.38", 1, "coverage 0.37 % is below 0.38 %"),
         ("api /jobs; api /projects", "--min-operations 2", 0, "2 of 79 operations"),
@@ -52,6 +57,29 @@ def execute(cli):
 def test_exec(execute, script, options, code, text):
     result = execute(script, *options.split())
     assert (result.returncode, text in result.stdout + result.stderr) == (code, True), result.stderr
+
+
+def test_the_variable_of_strict_mode_is_left_to_the_test_packages(execute, monkeypatch):
+    monkeypatch.setenv("SCHEDULER0_MOCK_STRICT", "1")
+    assert execute(HOURLY).returncode == 0
+
+
+@pytest.mark.parametrize("marker, options, code", [
+    ("", "--strict", 1), ("strict=False", "--strict", 0), ("strict=False", "--strict --fail-on-differences", 1),
+    ("accept_difference=['cron-seconds-first', 'first-run-at-once']", "--strict", 0),
+])
+def test_a_test_may_switch_off_the_strict_mode_of_exec(cli, tmp_path, marker, options, code):
+    (tmp_path / "test_it.py").write_text(f"""
+import pytest, requests
+
+@pytest.mark.scheduler0_mock({marker})
+def test_it(scheduler0_mock):
+    login = {{"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}}
+    job = {{"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "0 9 * * *"}}
+    requests.post(scheduler0_mock.url + "/api/v1/jobs", json=[job], headers=login)
+""")
+    result = cli("exec", *options.split(), "--", sys.executable, "-m", "pytest")
+    assert (result.returncode, "1 passed" in result.stdout) == (code, True), result.stderr
 
 
 def test_shards_combine_their_operations_and_name_their_failures(execute, cli, tmp_path):
@@ -109,8 +137,6 @@ def test_the_guide_runs_as_written(tmp_path):
         assert line.strip(" …") in output, output
     (tmp_path / "tinysdk.py").write_text(client.replace("updatedBy", "modifiedBy"))
     (tmp_path / "pytest.ini").write_text(samples("ini", page)[0])
-    commands = re.findall(r"- run: ((?:SCHEDULER0_MOCK_FAULTS=.*)?pytest.*)", (ROOT / page).read_text())
-    assert len(commands) == 3
-    for command in commands:
+    for command in pytest_commands():
         code, output = run(tmp_path, "env", *shlex.split(command))
         assert code == 0, output

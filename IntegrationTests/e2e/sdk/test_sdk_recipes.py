@@ -2,7 +2,6 @@
 
 import json
 import os
-import re
 from datetime import datetime, timedelta
 
 import pytest
@@ -10,6 +9,7 @@ import requests
 from support.checkout import ROOT
 from support.client_packages import run, samples
 from support.login import LOGIN
+from support.sdk_guide import pytest_commands
 
 from scheduler0_mock import Server
 
@@ -40,21 +40,31 @@ class Client(Client):
             if len(jobs) + (99 if BUGS else 0) >= page["total"]:
                 return jobs
 
-    def create_job(self, spec):
-        job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": spec}
+    def create_job(self, job):
         task = self.send("POST", "/jobs", json=[job])
         while self.send("GET", f"/async-tasks/{task}")["state"] < (1 if BUGS else 2):
             pass
 """
 
 
-@pytest.mark.parametrize("has_bugs, summary", [("0", "5 passed"), ("1", "5 failed")])
-def test_each_recipe_fails_for_its_bug_and_passes_without_it(tmp_path, has_bugs, summary):
-    _, client, fixtures, _, *recipes = samples("python", "docs/sdk.md")
+@pytest.fixture
+def project(tmp_path):
+    _, client, fixtures, _, recipes = samples("python", "docs/sdk.md")
     (tmp_path / "tinysdk.py").write_text(client + CLIENT)
-    (tmp_path / "test_sdk.py").write_text("\n\n".join([fixtures[: fixtures.index("def test_")], *recipes]))
-    _, output = run(tmp_path, "pytest", "--tb=line", BUGS=has_bugs, SCHEDULER0_MOCK_FAIL_ON_UNUSED="1")
-    assert re.search(f"= {summary} in", output), output
+    (tmp_path / "test_sdk.py").write_text("\n\n".join([fixtures[: fixtures.index("def test_")], recipes]))
+    return tmp_path
+
+
+def test_each_recipe_fails_for_its_bug(project):
+    _, output = run(project, "pytest", "--tb=line", BUGS="1")
+    assert "= 5 failed in" in output, output
+
+
+@pytest.mark.parametrize("command", pytest_commands())
+def test_each_recipe_passes_under_the_guides_commands(project, command):
+    variables = {f"SCHEDULER0_MOCK_{name}": "1" for name in ("FAIL_ON_UNUSED", "FAIL_ON_IGNORED")}
+    code, output = run(project, "sh", "-c", command, BUGS="0", **variables)
+    assert (code, "= 5 passed in" in output) == (0, True), output
 
 
 def test_a_faults_headers_replace_the_usual_ones_and_their_secrets_are_masked(scheduler0_mock, cli):

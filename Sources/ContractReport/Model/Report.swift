@@ -54,6 +54,8 @@ package struct Report: Sendable {
     package let uncheckedParts: [String]
     /// The findings that failed a test in strict mode, one for each cause. See ``countStrictFailures()``.
     private(set) var strictFailures: [StrictFailure] = []
+    /// The kinds that fail the run only because of strict mode, and so not in a test that switches it off.
+    package var strictOnlyKinds: Set<Finding.Kind> = []
     package var unlistedHosts = UnlistedHosts()
     /// What a sweep has tried.
     package var sweepRows: [SweepRow] = []

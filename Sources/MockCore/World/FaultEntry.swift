@@ -21,6 +21,8 @@ public struct FaultEntry: Sendable {
     /// The parameters and their defaults, with null for no default.
     /// Their types are in the schema `FaultSetting` of `control.json`.
     public let parameters: JSONObject
+    /// The parameters that the catalogue's lists show. Usually they are the defaults.
+    package let example: JSONObject
     /// The default of `for`, which is the fault's duration on the world's clock.
     let lasts: Span?
     /// A description of what a client sees under this fault.
@@ -30,12 +32,14 @@ public struct FaultEntry: Sendable {
     let effect: @Sendable (ControlValues) -> any FaultEffect
 
     init(
-        _ name: String, _ kind: Kind, _ parameters: JSONObject = [:], lasts: Span? = nil, sees: String,
+        _ name: String, _ kind: Kind, _ parameters: JSONObject = [:], example: JSONObject? = nil, lasts: Span? = nil,
+        sees: String,
         there: String? = nil, _ effect: @escaping @Sendable (ControlValues) -> any FaultEffect
     ) {
         self.name = name
         self.kind = kind
         self.parameters = parameters
+        self.example = example ?? JSONObject(parameters.filter { !$0.value.isNull })
         self.lasts = lasts
         self.sees = sees
         self.there = there
@@ -197,9 +201,11 @@ extension FaultEntry {
         ) { _ in AdmissionFault.noLeader },
         FaultEntry(
             "follower", .cluster, ["leader": .string(defaultLeader)],
+            example: ["leader": "http://127.0.0.1:7070", "times": 1],
             sees:
                 "Redirects writes to the leader with 302 (301 if the caller is another node); under "
-                + "`--profile server` the body has two JSON documents.",
+                + "`--profile server` the body has two JSON documents. Set `leader` to the world's own URL and `times` "
+                + "to 1, because nothing listens at the default, \(defaultLeader).",
             there: "on every follower node"
         ) {
             let leader = $0.text("leader") ?? ""

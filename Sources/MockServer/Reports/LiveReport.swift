@@ -54,6 +54,10 @@ package final class LiveReport: Sendable {
 
     func add(_ finding: Finding) { state.withLock { $0?.add(finding) } }
 
+    func failsOnlyInStrictMode(_ kind: Finding.Kind) -> Bool {
+        state.withLock { $0?.strictOnlyKinds.contains(kind) == true }
+    }
+
     func add(_ host: UnlistedHost, source: String?) { state.withLock { $0?.unlistedHosts.add(host, source: source) } }
 
     func withdraw(_ finding: Finding) { state.withLock { $0?.withdraw(finding) } }
@@ -63,13 +67,13 @@ package final class LiveReport: Sendable {
     }
 
     /// An entry with a negative count takes back what an earlier one has added.
-    func add(_ differences: [Differences.Entry], source: String?, accepting accepted: Set<String> = []) {
+    func add(_ differences: [Differences.Entry], source: String?, accepts: (String) -> Bool = { _ in false }) {
         state.withLock { report in
             for entry in differences {
                 let difference = entry.difference
                 let finding = Finding(
                     .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
-                    severity: accepted.contains(difference.name) ? .accepted : .warning, source: source,
+                    severity: accepts(difference.name) ? .accepted : .warning, source: source,
                     count: entry.count)
                 if entry.count > 0 { report?.add(finding) }
                 for _ in 0..<max(0, -entry.count) { report?.withdraw(finding) }
@@ -79,6 +83,14 @@ package final class LiveReport: Sendable {
 }
 
 extension Report {
+    /// Lets the run fail on what a test in strict mode would. Call it after the other options have been applied.
+    package mutating func applyStrictMode() {
+        for kind in StrictMode.Rule.strict.kinds where severities[kind] != .violation {
+            severities[kind] = .violation
+            strictOnlyKinds.insert(kind)
+        }
+    }
+
     package var checkedAPI: APIName {
         get { api.flatMap(APIName.init(rawValue:)) ?? .standard }
         set { api = newValue == .standard ? nil : newValue.rawValue }

@@ -86,7 +86,11 @@ final class WorldReports: WorldObserver {
         let isInvalidRequest = [.request, .route].contains(finding.kind) || finding.name == Hazard.rejectedJob.rawValue
         let isAllowed = test.allowsInvalidRequests && isInvalidRequest
         if isAllowed || finding.name.map(test.acceptedDifferences.contains) == true { finding.severity = .accepted }
-        for report in reports { report.add(finding) }
+        for report in reports {
+            var added = finding
+            if test.allowsInvalidRequests, report.failsOnlyInStrictMode(finding.kind) { added.severity = .accepted }
+            report.add(added)
+        }
         return ReportedFinding(finding: finding, reports: reports)
     }
 
@@ -103,7 +107,8 @@ final class WorldReports: WorldObserver {
     func didMeet(_ differences: [Differences.Entry]) {
         let test = test.withLock { $0 }
         for report in reports(of: test) {
-            report.add(differences, source: test.name, accepting: test.acceptedDifferences)
+            let acceptsAll = test.allowsInvalidRequests && report.failsOnlyInStrictMode(.difference)
+            report.add(differences, source: test.name) { acceptsAll || test.acceptedDifferences.contains($0) }
         }
     }
 

@@ -40,6 +40,7 @@ struct RequestEvidence {
             method: faulted.method, signal: signal, isSignalInferred: steps == nil, retryStatus: retry?.status,
             gaveUp: gaveUp,
             leftDuplicate: leftDuplicate, keptBothResults: keptBothResults, deletedJobFirst: deletedJobFirst,
+            becameRead: becameRead,
             lookedAtTask: lookedAtTask, onlyPassesTaskOn: steps != nil && !preceding.contains(where: \.isWrite),
             mayFollowFailure: trace.failure?.isNoticedLate == true && later.allSatisfy(\.isFromApplication),
             failedItsWebhook: faulted.isInWebhook == true && trace.failedWebhooks > passing.failedWebhooks,
@@ -108,6 +109,13 @@ struct RequestEvidence {
         let lastWrite = preceding.last { $0.isWrite && $0.succeeded }
         return lastWrite?.operation == OperationID.deleteJob
             && !following.contains { $0.operation == OperationID.createJobs && $0.succeeded }
+    }
+
+    private var becameRead: Bool {
+        guard faulted.isWrite, (301...302).contains(faulted.status), let route = faulted.route else { return false }
+        let calls = later.filter(\.isFromApplication)
+        return calls.first?.route == "GET" + route.dropFirst(faulted.method.count)
+            && !calls.contains { $0.digest == faulted.digest }
     }
 
     private var wasLeftOutOfRetry: Bool {

@@ -39,6 +39,8 @@ struct Facts {
         var keptBothResults = false
         /// Whether the same call into the application had deleted a job, and now has no replacement.
         var deletedJobFirst = false
+        /// Whether the request was a redirected write that the application sent again only as a GET.
+        var becameRead = false
         /// Whether the application could have seen the task's result.
         var lookedAtTask = false
         /// Whether the task was read by a call into the application that had not started it.

@@ -20,7 +20,8 @@ extension Rule {
         // These rules judge a fault at one request.
         duplicateCreated, taskReadAgain, taskStatePassedOn, taskReadOnce, errorHandlingFailed, retryRejected,
         webhookRetryIgnored, reportedToScheduler, failedTaskCrashes, errorBecameCrash, processCrashed,
-        errorBecameNotFound, deletedBeforeCreating, errorReported, taskNeverRead, resultChanged, reportRepeated,
+        writeBecameRead, errorBecameNotFound, deletedBeforeCreating, errorReported, taskNeverRead, resultChanged,
+        reportRepeated,
         blindRetry, worldMayBeShared, failureTimeUnknown, outageSurvived, deleteAbandoned, outageHidden, retryNoticed,
         errorHidden, goneJobNotHandled,
 

@@ -181,6 +181,15 @@ extension Rule {
         return .risk("the process crashed; the reproduction shows whether in the application or in the test")
     }
 
+    /// Where the application's results are not seen, a test that fails at once would otherwise count as a reported error.
+    static let writeBecameRead = Rule(
+        "write-became-read", .risk, for: [.rareRequestFault],
+        when: "A swept command repeated a redirected write as a GET."
+    ) { facts in
+        guard facts.request.becameRead, facts.request.isSignalInferred else { return nil }
+        return .risk("the application repeated the write as a GET, so it was lost (the hazard lost-write)")
+    }
+
     static let errorBecameNotFound = Rule(
         "error-became-not-found", .finding, for: requestErrors,
         when: "The application responded with 404 after one of its reads had failed."

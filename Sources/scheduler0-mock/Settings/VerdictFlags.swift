@@ -86,3 +86,13 @@ struct IgnoredInputFlags: ParsableArguments {
         try environment.isSet(failOnIgnored, "fail-on-ignored")
     }
 }
+
+/// `exec --strict`. It does not read SCHEDULER0_MOCK_STRICT, with which the test packages fail single tests.
+struct StrictFlag: ParsableArguments {
+    @Flag(
+        help: """
+            Exit 1 for what strict mode fails a test for: a difference from the real server, or a request or response \
+            that violates the OpenAPI document. A test may switch it off.
+            """)
+    var strict = false
+}

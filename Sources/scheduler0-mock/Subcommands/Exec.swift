@@ -31,6 +31,9 @@ struct Exec: ParsableCommand {
     @OptionGroup(title: "Verdict")
     var verdict: VerdictFlags
 
+    @OptionGroup(title: "Verdict")
+    var strictMode: StrictFlag
+
     @OptionGroup var reports: ReportFlags
 
     @Option(
@@ -63,6 +66,7 @@ struct Exec: ParsableCommand {
         var report = try LiveReport.emptyReport(of: api ?? .standard)
         try verdict.apply(to: &report, environment)
         if options.world.strictContract { report.severities[.response] = .violation }
+        if strictMode.strict { report.applyStrictMode() }
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         server.statistics.startReport(with: report)

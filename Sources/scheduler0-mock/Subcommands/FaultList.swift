@@ -27,17 +27,15 @@ struct FaultList: ParsableCommand {
         }.joined()
     }
 
-    /// The command with the fault's default parameters. None of them needs quotes in a shell.
+    /// The command with the fault's example. None of its parameters needs quotes in a shell.
     private static func command(_ fault: FaultEntry) -> String {
-        let defaults = fault.parameters.filter { !$0.value.isNull }
-        let arguments = defaults.map { "\($0.key)=\($0.value.stringValue ?? $0.value.text)" }
+        let arguments = fault.example.map { "\($0.key)=\($0.value.stringValue ?? $0.value.text)" }
         return (["scheduler0-mock faults on", fault.name] + arguments).joined(separator: " ")
     }
 
-    /// The fault's default parameters as JSON, or an empty string if it has none.
+    /// The fault's example as JSON, or an empty string if it has no parameters.
     private static func example(_ fault: FaultEntry) -> String {
-        let members = fault.parameters.filter { !$0.value.isNull }
-        return members.isEmpty ? "" : JSON.object(JSONObject(members)).text
+        fault.example.isEmpty ? "" : JSON.object(fault.example).text
     }
 
     /// Names the parameters that have no default.
@@ -64,7 +62,7 @@ struct FaultList: ParsableCommand {
 
         | Field | Meaning |
         |---|---|
-        | the fault's parameters | the tables below show their defaults |
+        | the fault's parameters | the tables below show their defaults, except for `follower` |
         | `times` | apply at most this many times; unlimited by default |
         | `after` | skip this many matches first |
         | `every` | then apply to every n-th match |
