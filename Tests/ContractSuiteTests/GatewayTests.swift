@@ -89,7 +89,10 @@ struct GatewayTests {
         }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
         #expect(sentences(report).first?.contains("rate-limits requests: \(status)") == true)
-        #expect(report.counts.failed == 0 && report.counts.skipped == 0)
+        let throttled = report.checks.count {
+            $0.outcome == .skipped(reason: "the server throttles every overlapping write")
+        }
+        #expect(report.counts.failed == 0 && report.counts.skipped == throttled)
     }
 
     @Test func aRunBelowTheRateLimitPasses() async throws {

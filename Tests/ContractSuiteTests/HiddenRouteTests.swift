@@ -124,7 +124,15 @@ struct HiddenRouteTests {
         #expect("\(try #require(error))".contains("cannot create an account: give --account-id"))
     }
 
-    @Test(arguments: [(Rule.nginx("503"), Scope.read), (.nginx("444"), .read), (.haproxy("deny"), .admin)])
+    @Test func anAdminKeyStaysInItsAccountIfOnlyAccountsIsHidden() async throws {
+        let report = try await report(
+            .nginx("404"), hiding: ["/accounts"], scopes: [.admin], only: ["projects"], areOmitted: false)
+        #expect(!report.hasFailed && report.notes.contains("/accounts returns 404, so the run stayed in account 123"))
+    }
+
+    @Test(arguments: [
+        (Rule.nginx("503"), Scope.read), (.nginx("444"), .read), (.haproxy("deny"), .admin), (.nginx("404"), .admin),
+    ])
     func documentedRoutesAreOneFindingAndNoOutage(rule: Rule, scope: Scope) async throws {
         let report = try await report(
             rule, scopes: [scope, .write], only: ["routing", "authentication", "scopes", "cluster"], areOmitted: false)

@@ -6,7 +6,7 @@ enum Mutations {
     static let all: [Mutation] =
         envelope + fields + statuses + lists + writes + rights + secrets + meanings + SubtleMutations.all
         + WriteMutations.all + InputMutations.all + IsolationMutations.all + ClientFormMutations.all + RunMutations.all
-        + EffectMutations.all + SilentLossMutations.all
+        + EffectMutations.all + SilentLossMutations.all + StorageMutations.all
         + SideEffectMutations.all + ToleranceMutations.all + Variations.all
 
     // MARK: - Around the response

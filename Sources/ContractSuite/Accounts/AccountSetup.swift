@@ -86,10 +86,14 @@ struct AccountSetup: Sendable {
         let elsewhere = RowReader(recorder: recorder, account: own == 1 ? "2" : "1", timeout: options.timeout)
         guard [401, 403].contains(await elsewhere.get("/projects?limit=1&offset=0")?.status) else {
             let reader = RowReader(recorder: recorder, account: String(own), timeout: options.timeout)
-            guard let status = await reader.get("/accounts/\(own)")?.status, [3, 4].contains(status / 100),
-                status != 404
+            guard let response = await reader.get("/accounts/\(own)"), [3, 4].contains(response.status / 100)
             else { return true }
-            recorder.change { $0.notes.append("/accounts returns \(status), so the run stayed in account \(own)") }
+            // The set-up reports a 404 of the API or its router.
+            if response.status == 404, response.isFromAPI || response.text.hasPrefix("404 page not found") {
+                return true
+            }
+            let note = "/accounts returns \(response.status), so the run stayed in account \(own)"
+            recorder.change { $0.notes.append(note) }
             return false
         }
         recorder.change {

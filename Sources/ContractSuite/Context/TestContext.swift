@@ -59,14 +59,12 @@ struct TestContext: Sendable {
         if failure != nil || !changed.isEmpty, !isSkipped { await explainFailure?() }
         var seen = recorder.endCheck()
         if skipsAbsentDeprecatedPath(operationID) { return nil }
-        if let reason = seen.skipReason ?? (failure == nil ? nil : seen.exhaustion) {
+        // A 403 for a scope that the key lacks says nothing, even if the check expects that status.
+        let noScope = failure != nil || changed.isEmpty ? seen.missingScope.map(SkipReason.noScope) : nil
+        if let reason = seen.skipReason ?? (failure == nil ? nil : seen.exhaustion) ?? noScope {
             let check = Check(
                 name: name, scenario: scenario, operationID: operationID, outcome: .skipped(reason: reason))
             progress(recorder.add(check, seen.findings))
-            return nil
-        }
-        if failure != nil, seen.findings.isEmpty, let scope = seen.missingScope {
-            skip(name, operationID, because: SkipReason.noScope(scope))
             return nil
         }
         var check = Check(

@@ -57,6 +57,46 @@ extension Recorder {
         return try await transmit(permitted, timeout)
     }
 
+    /// Sends writes so that they overlap, each of them once, and then validates their responses.
+    ///
+    /// An interrupt waits for the responses, since a row that appears after the clean-up would stay.
+    ///
+    /// - Returns: The response to each request, or nil if `isIgnored` leaves it out of the report.
+    func exchangeAtOnce(
+        _ requests: [TransportRequest], timeout: Duration, ignoring isIgnored: (RecordedExchange) -> Bool
+    ) async throws(TransportError) -> [RawResponse?] {
+        let rowGuard = RowGuard(recorder: self, timeout: timeout)
+        var permitted: [PermittedRequest] = []
+        for request in requests { permitted.append(try await rowGuard.permit(request)) }
+        try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
+        if Task.isCancelled { throw .cancelled }
+        let started = ContinuousClock.now
+        let tasks = permitted.map { request in
+            Task { () -> Result<TransportResponse, TransportError> in
+                do throws(TransportError) { return .success(try await transmit(request, timeout)) } catch {
+                    return .failure(error)
+                }
+            }
+        }
+        var results: [Result<TransportResponse, TransportError>] = []
+        for task in tasks { results.append(await task.value) }
+        let took = ContinuousClock.now - started
+        var responses: [RawResponse?] = []
+        for (request, result) in zip(requests, results) {
+            if case .failure(let error) = result { noteSilence(request, error, timeout, took: took) }
+            let response = try result.get()
+            let exchange = recorded(request, response, took: took)
+            if isIgnored(exchange) {
+                responses.append(nil)
+                continue
+            }
+            note(exchange, isDocumented: true)
+            responses.append(RawResponse(response, source: last))
+            try await rowGuard.confirmRows(createdBy: request, response)
+        }
+        return responses
+    }
+
     /// Sends a request that may end the node. It returns nil if the node no longer responds, which is no finding.
     func lastExchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse?
     {

@@ -1,6 +1,7 @@
 package import CivilTime
 package import ContractReport
 package import OpenAPIContract
+import Scheduler0API
 import Scheduler0Client
 import Synchronization
 package import WireJSON
@@ -75,14 +76,28 @@ package struct Suite: Sendable {
             report.outage = report.outage ?? availability.outage(of: operations, given: routes)
             if report.outage == nil { report.noteWhatIsGone() }
             report.verdictRemarks = aftermath + report.verdictRemarks
-            if !report.isInterrupted, let reason = RunScenario.whyUnchecked(in: report) {
-                report.verdictRemarks.append("not checked: whether jobs run (\(reason))")
-            }
+            if !report.isInterrupted { report.verdictRemarks += Self.largestGap(in: report, given: routes) }
         }
         if let reasons = Self.whyNothingWasChecked(in: recorder.report) {
             throw CouldNotRun((["nothing was checked"] + reasons + leftovers).joined(separator: "; "))
         }
         return recorder.report
+    }
+
+    /// Names the largest thing that the run has not checked, with the remedy.
+    private static func largestGap(in report: Report, given routes: MissingRoutes) -> [String] {
+        guard let reason = RunScenario.whyUnchecked(in: report) else { return [] }
+        func firstMet(_ reasons: String...) -> String? {
+            reasons.first { reason in report.checks.contains { $0.outcome == .skipped(reason: reason) } }
+        }
+        let running = "not checked: whether jobs run"
+        if !routes.hasServed("createProject"),
+            let remedy = firstMet(SkipReason.systemProject, SkipReason.noScope(.write))
+        {
+            return ["no project or job was created (\(remedy))", running]
+        }
+        if let remedy = firstMet(SkipReason.noScope(.read)) { return ["no write was read back (\(remedy))", running] }
+        return ["\(running) (\(reason))"]
     }
 
     /// The reasons for which every check was skipped, or nil if the report has a result.

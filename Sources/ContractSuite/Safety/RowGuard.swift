@@ -153,7 +153,10 @@ struct RowGuard {
     }
 
     static func isOfAnyRun(_ fields: JSON) -> Bool {
-        isOfAnyRun(author: fields["createdBy"]?.stringValue, name: fields["name"]?.stringValue)
+        // One project has a number for its name.
+        ["name", "description"].contains {
+            isOfAnyRun(author: fields["createdBy"]?.stringValue, name: fields[$0]?.stringValue)
+        }
     }
 
     /// Whether this value of `X-Account-ID` names an account that the suite has created, in this run or an earlier one.

@@ -11,6 +11,7 @@ enum BodyScenario {
     ) {
         test async throws(Stop) in
 
+        var lookingFirst: Set<String> = []
         for operation in test.operations.documented {
             guard let body = operation.contract.requestBody else { continue }
             guard operation.scope != .admin || test.callers.admin != nil else {
@@ -32,9 +33,12 @@ enum BodyScenario {
             if body.isRequired {
                 try await test.check("\(operation.id) needs a body", operation.id) {
                     let answer = try await test.raw(operation.method, operation.path(id: id), as: caller)
-                    // A custom operation may look for the row first.
-                    if operation.isCustom, isUnknown, answer.status == 404 { return }
-                    try test.expect(answer, status: 400)
+                    // The document does not say whether a server looks for the row first.
+                    if isUnknown, answer.status == 404 {
+                        if !operation.isCustom { lookingFirst.insert(operation.id) }
+                    } else {
+                        try test.expect(answer, status: 400)
+                    }
                 }
             }
             for text in ["{", "{\"a\":1}}", "nonsense", "\"text\"", "[1]"] {
@@ -48,9 +52,23 @@ enum BodyScenario {
                 }
             }
         }
+        try await missingBodies(of: lookingFirst, test)
         try await invalidFields(test)
         try await syntax(test)
         try await ClientForms.check(test)
+    }
+
+    /// Leaves out the body for a row that exists, if an unknown row got a 404 instead.
+    private static func missingBodies(of operationIDs: Set<String>, _ test: TestContext) async throws(Stop) {
+        guard !operationIDs.isEmpty,
+            let rows = try await test.check(
+                "rows for missing bodies can be created", nil, { try await SampleRows(test) })
+        else { return }
+        for request in rows.validWrites where operationIDs.contains(request.operationID) {
+            try await test.check("\(request.operationID) of an existing row needs a body", request.operationID) {
+                try test.expect(await test.raw(request.method, request.path), status: 400)
+            }
+        }
     }
 
     /// AI settings and the log have no ID, so the guard withholds the bodies above if they could clear the user's. These

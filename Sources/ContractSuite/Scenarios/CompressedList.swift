@@ -26,6 +26,14 @@ struct CompressedList {
                 guard try await comparison.agree(plain(), before) else {
                     throw test.skipped(because: "the list changes between two reads")
                 }
+                // Two nodes that take turns give the plain reads the same custom values, and this one others.
+                let values = comparison.customValues
+                if response.status == 200 {
+                    try await test.watchCustomValues(from: values(before), to: values(response.data)) {
+                        values(try await plain())
+                    }
+                    if comparison.agree(response.data, before) { return }
+                }
                 let found = response.status == 200 ? "another content" : "status \(response.status)"
                 throw Mismatch(expected: Self.expected, found: found, source: response.source)
             }

@@ -9,7 +9,7 @@ enum ExecutorScenario {
         try await webhook(test)
         try await others(test)
         try await StoredValues.webhookExecutor(test).check()
-        try await LongValues(test: test, operationID: "createExecutor", collection: "executors").checkCreation {
+        try await FreeText(test: test, operationID: "createExecutor", collection: "executors").checkCreation {
             UpdatedFields.executor(having: $0, test)
         }
         try await ExecutorRules(test: test).check()

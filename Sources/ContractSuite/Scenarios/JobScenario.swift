@@ -53,7 +53,7 @@ enum JobScenario {
         try await JobRuleUpdates(fixture, test).check(canChangeSpec: canChangeSpec)
         try await oneTime(fixture, test)
         try await StoredValues.job(fixture, test).check()
-        try await LongValues(test: test, operationID: "createJobs", collection: "jobs").checkCreation { _ in
+        try await FreeText(test: test, operationID: "createJobs", collection: "jobs").checkCreation { _ in
             JobRule.validJob(in: fixture, test, isActive: false)
         }
         try await deletion(made, test)

@@ -34,7 +34,7 @@ enum LocalExecutorScenario {
         try await pull(fixture, test)
         try await report(fixture, test)
         try await StoredValues.localExecutor(test).check()
-        try await LongValues(test: test, operationID: "registerLocalExecutor", collection: "executors").checkCreation {
+        try await FreeText(test: test, operationID: "registerLocalExecutor", collection: "executors").checkCreation {
             _ in ["name": .string(test.unique()), "command": "true", "createdBy": .string(test.author)]
         }
     }

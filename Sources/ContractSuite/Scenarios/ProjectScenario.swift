@@ -65,9 +65,10 @@ enum ProjectScenario {
         try await UpdatedFields.projects(test).check()
         try await deletion(made, name, test)
         try await StoredValues.project(test).check()
-        try await LongValues(test: test, operationID: "createProject", collection: "projects").checkCreation { _ in
+        try await FreeText(test: test, operationID: "createProject", collection: "projects").checkCreation { _ in
             ["name": .string(test.unique()), "description": .string(test.unique()), "createdBy": .string(test.author)]
         }
+        try await OverlappingWrites(test: test).check()
     }
 
     /// An update may have come in the second of the row's creation, so this sends a later one.

@@ -30,7 +30,7 @@ struct LaterUpdates {
         guard isChanged != nil else { return }
         if field == "modifiedBy" { try await checkDate() }
         let collection = String(first.path.dropFirst().prefix { $0 != "/" })
-        try await LongValues(test: test, operationID: operationID, collection: collection)
+        try await FreeText(test: test, operationID: operationID, collection: collection)
             .checkUpdate(of: field, at: first.path, like: first.body)
     }
 
