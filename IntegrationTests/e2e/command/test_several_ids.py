@@ -54,7 +54,7 @@ def test_each_failed_run_is_sent_once_until_it_succeeds(scheduler0_mock, app, ru
     second = run("resend --failed --json")
     assert (second.returncode, [each["jobIds"] for each in json.loads(second.stdout)["webhooks"]]) == (0, [[2]])
     third = run("resend --failed")
-    assert (third.returncode, third.stdout, third.stderr) == (0, "", "No failed run is left to resend.\n")
+    assert (third.returncode, third.stdout) == (0, "") and third.stderr.startswith("No failed run is left to resend.")
     run("save bug.json")
     assert "every response matches" in cli("replay", "bug.json").stdout
 

@@ -173,3 +173,26 @@ def test_an_undo_beyond_the_start_of_the_recording_begins_a_new_one(start, cli):
     for line in ("undo", "advance 2d", "undo", "advance 1d", "save bug.json"):
         run(line)
     assert "every response matches" in cli("replay", "bug.json").stdout
+
+
+def test_a_hint_names_the_chosen_world(start, app):
+    _, _, run = start()
+    app.status = 500
+    hints = re.findall(r"'scheduler0-mock (.*?)'", run("advance 3h --world demo") + run("clock real --world demo"))
+    assert len(hints) == 4 and all(hint.endswith(" --world demo") for hint in hints)
+
+
+def test_undoing_all_says_that_an_earlier_series_remains(start):
+    _, _, run = start()
+    for line in ("advance 3d", "clock real", "advance 1d"):
+        run(line)
+    assert "Moves from before the clock last ran remain" in run("undo --all")
+    assert "remain" not in run("undo --all")
+
+
+def test_resending_an_undone_webhook_does_not_settle_the_run_that_replaces_it(start, app):
+    _, _, run = start()
+    for app.status, line in [(500, "advance --next"), (500, "undo"), (200, "resend 1"), (500, "advance --next")]:
+        run(line)
+    app.status = 200
+    assert "Webhook 3 of job" in run("resend --failed")

@@ -30,7 +30,8 @@ enum FailedWebhooks {
         var originals: [Delivery.ID: CompletedDelivery] = [:]
         var last: [Run: Delivery.ID] = [:]
         var succeeded: Set<Run> = []
-        for row in rows where !row.delivery.isCopy && !row.isUndone {
+        let undone = Set(rows.filter(\.isUndone).map(\.delivery.id))
+        for row in rows where !row.delivery.isCopy && !undone.contains(row.delivery.id) {
             let id = row.delivery.id
             let original = originals[id] ?? row
             originals[id] = original

@@ -46,7 +46,7 @@ struct AdvanceCommand: ParsableCommand {
         let path = "clock/advance" + (isFrozen ? undoable : "")
         if !isFrozen {
             let now = try Remote.Clock(from: client.callAndWait("PUT", "clock\(undoable)", ["mode": "frozen"])).now
-            client.note("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.")
+            client.note("The clock is now frozen at \(now); \(client.hint("clock real")) restarts it.")
         }
         let result = try AdvanceResult(client, waitsForWorkers: waitForWorkers) {
             try Remote.Advance(from: client.callAndWait("POST", path, .object(target), showsClock: true))
@@ -59,21 +59,17 @@ struct AdvanceCommand: ParsableCommand {
         let stopped = Self.lines(stopped: result.response.stopped)
         client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
         result.remarks.forEach(client.note)
-        if let history = try client.clockHistory(), let hint = Self.hint(after: result, history, wasRunning: !isFrozen)
-        {
-            client.note(hint)
+        guard let history = try client.clockHistory() else { return }
+        if !history.canUndo {
+            client.note(
+                "This world is too large for the server to keep a copy, so 'undo' cannot take this advance back.")
+        } else if result.failed > 0, result.hasFailedWebhooks {
+            client.note(
+                "After fixing the handler, use \(client.hint("resend --failed")), or go back with \(client.hint("undo"))."
+            )
+        } else if !isFrozen {
+            client.note("\(client.hint("undo")) takes this advance back, and lets the clock run again.")
         }
-    }
-
-    private static func hint(after result: AdvanceResult, _ history: Remote.ClockHistory, wasRunning: Bool) -> String? {
-        guard history.canUndo else {
-            return "This world is too large for the server to keep a copy, so 'undo' cannot take this advance back."
-        }
-        if result.failed > 0, result.hasFailedWebhooks {
-            return
-                "After fixing the handler, use 'scheduler0-mock resend --failed', or go back with 'scheduler0-mock undo'."
-        }
-        return wasRunning ? "'scheduler0-mock undo' takes this advance back, and lets the clock run again." : nil
     }
 
     /// On a terminal, many jobs with the same reason share a line.

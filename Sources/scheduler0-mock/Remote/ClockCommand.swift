@@ -42,9 +42,9 @@ struct ClockCommand: ParsableCommand {
     {
         let ahead = jobs.compactMap { $0.last?.at.instant }.filter { $0 > clock.now.instant }
         guard let latest = ahead.max() else { return [] }
-        var remedy = "'scheduler0-mock reset' starts again from the seed"
+        var remedy = "\(client.hint("reset")) starts again from the seed"
         if let first = try client.clockHistory()?.firstTime, first.instant < latest {
-            remedy = "'scheduler0-mock undo --all' takes back the moves since \(first)"
+            remedy = "\(client.hint("undo --all")) takes back the moves since \(first)"
         }
         return [
             "\(PlainText.count(ahead.count, "job", "jobs")) already ran up to \(latest) before the clock was set back. "

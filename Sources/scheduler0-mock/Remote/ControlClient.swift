@@ -17,11 +17,18 @@ struct ControlClient: Sendable {
     let http = HTTPClient()
     /// Whether `url` is that of a mock with TLS on this machine, which is called in plain HTTP.
     var skipsTLS = false
+    /// The value of `--world`, unless it is the default world.
+    var chosenWorld: String?
 
     var notAMock: CommandFailure {
         .cannotStart(
             "\(SecretMask.masked(url: url)) has no control API: it is not a scheduler0-mock, or it runs with --no-admin"
         )
+    }
+
+    /// Quotes a command for a hint. It names the world, so that a pasted command changes no other.
+    func hint(_ command: String) -> String {
+        "'scheduler0-mock \(command)\(chosenWorld.map { " --world \(ShellWord($0).text)" } ?? "")'"
     }
 
     func tooOld(for command: String) -> CommandFailure {

@@ -43,6 +43,7 @@ struct RemoteFlags: ParsableArguments {
         let segment = try environment.value(world, "world").map(PercentEncoding.segment) ?? parts.dropFirst().first
         guard let segment, segment != "default" else { return client }
         client.url += "/worlds/\(segment)"
+        client.chosenWorld = world
         let name = PercentEncoding.decoded(segment[...])
         if !worlds.contains(where: { $0.name == name }) {
             if let refusal { throw CommandFailure.cannotStart("the world '\(name)' does not exist; \(refusal)") }

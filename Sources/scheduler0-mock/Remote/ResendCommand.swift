@@ -46,11 +46,11 @@ struct ResendCommand: ParsableCommand {
             )
         }
         if ids.isEmpty {
-            let isEmpty = try client.newestID(in: "deliveries") == 0
+            let isEmpty = try client.newestID(in: "deliveries") == 0 && client.openWebhooks().pending.isEmpty
             client.note(
                 isEmpty
                     ? "The delivery log is empty, as after a restart or a reset; 'scheduler0-mock run' makes a new run."
-                    : "No failed run is left to resend.")
+                    : "No failed run is left to resend. One that awaits a response or a retry has not failed yet.")
         }
         return ids
     }
