@@ -13,14 +13,14 @@ from support import ROOT, Server, browser, furnish
 SIZE = {"width": 1400, "height": 840}
 
 
-def take(chromium, server: Server, name: str, scheme: str, address: str, prepare):
+def take(chromium, server: Server, name: str, scheme: str, address: str, prepare, height=SIZE["height"]):
     page = chromium.new_page(viewport=SIZE, color_scheme=scheme)
     page.goto(f"{server.url}/#{address}")
     expect(page.locator("#link")).to_have_text("Live")
     prepare(page)
     page.wait_for_timeout(800)
     path = ROOT / f"docs/web-ui-{name}.png"
-    page.screenshot(path=path)
+    page.screenshot(path=path, clip={"x": 0, "y": 0, **SIZE, "height": height})
     page.close()
     if shutil.which("pngquant"):
         subprocess.run(["pngquant", "--force", "--strip", "--speed", "1", "--output", path, "64", path], check=True)
@@ -42,7 +42,8 @@ if __name__ == "__main__":
     with server, browser() as chromium:
         furnish(server)
         violation = next(row["id"] for row in server.call("GET", "requests")["requests"] if row["violations"])
-        take(chromium, server, "light", "light", "", lambda page: page.hover("[data-move=P1D]"))
+        # The README's first screen has room only for the timetable.
+        take(chromium, server, "light", "light", "", lambda page: page.hover("[data-move=P1D]"), height=410)
         take(chromium, server, "dark", "dark", f"tab=requests&open=request-{violation}",
             lambda page: page.locator(".noted").scroll_into_view_if_needed())
         take(chromium, server, "api", "light", "tab=api&open=operation-createJobs", send_example)

@@ -63,9 +63,18 @@ def test_the_readme_shows_the_warning_that_its_test_gets_without_a_start_date(py
     assert (result.ret, blocks("README.md", "text")[0] in result.stdout.str()) == (0, True)
 
 
-def test_the_readmes_check_of_an_sdk_passes(pytester):
-    pytester.makepyfile(blocks("README.md", "python")[1])
-    pytester.runpytest_subprocess("--scheduler0-mock-strict").assert_outcomes(passed=1)
+@pytest.mark.parametrize("language", ["js", "go"])
+def test_the_readmes_first_test_is_the_one_that_the_tests_of_its_package_run(language):
+    assert blocks("README.md", language) == blocks("docs/go-and-node.md", language)[:1]
+
+
+def test_the_readmes_check_of_a_server_passes():
+    (sample,) = [block for block in blocks("README.md", "sh") if " contract " in block]
+    login = {"SCHEDULER0_USERNAME": "username", "SCHEDULER0_PASSWORD": "password", "ACCOUNT": "123"}
+    with Server(api_level=None, profile="server", no_admin=True) as server:
+        environment = {**os.environ, **login, "STAGING": server.url}
+        done = subprocess.run(["sh", "-c", sample], env=environment, capture_output=True, text=True, timeout=300)
+    assert (done.returncode, "GREEN" in done.stdout) == (0, True), done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("call", ["create_job_from_prompt(", "restore("])
