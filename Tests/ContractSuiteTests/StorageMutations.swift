@@ -26,12 +26,7 @@ enum StorageMutations {
                     .that(.fails(title)),
                 overlapping(operation, "gets a 503 without Retry-After") { _, _, _ in response(503, "busy") }
                     .that(.fails(title)),
-                overlapping(operation, "gets the other's description") { request, other, send in
-                    var (request, body) = (request, try JSON.parse(request.body))
-                    body.set("/description", try JSON.parse(other.body)["description"])
-                    request.body = body.serialized()
-                    return try await send(request)
-                }.that(.fails(title)),
+                mixing("description", in: operation).that(.fails(title)),
                 overlapping(operation, "gets a 429") { _, _, _ in response(429, "slow down") }.that(.passes),
                 overlapping(operation, "gets a 503 with Retry-After") { _, _, _ in
                     response(503, "busy", retryAfter: "1")
@@ -41,7 +36,16 @@ enum StorageMutations {
                     TransportResponse(status: 503, headers: [], body: Array("<html>".utf8))
                 }.that(.passes),
             ]
-        } + [sharingIDs()]
+        } + [sharingIDs(), mixing("modifiedBy", in: "updateProject").that(.isQuirk("projects-lose-authors"))]
+
+    private static func mixing(_ field: String, in operation: String) -> Mutation {
+        overlapping(operation, "gets the other's \(field)") { request, other, send in
+            var (request, body) = (request, try JSON.parse(request.body))
+            body.set("/\(field)", try JSON.parse(other.body)[field])
+            request.body = body.serialized()
+            return try await send(request)
+        }
+    }
 
     /// - Parameter respond: Gets a write that arrives during another, and that other one.
     private static func overlapping(
@@ -140,7 +144,8 @@ enum StorageMutations {
     private static let lists: [Mutation] = [
         ("listProjects", "projects", "description", "createProject"),
         ("listExecutors", "executors", "webhookUrl", "updateExecutor"), ("listJobs", "jobs", "createdBy", "createJobs"),
-    ].map { operation, collection, field, write in
+        ("listJobs", "jobs", "data", nil),
+    ].map { (operation: String, collection: String, field: String, write: String?) in
         Mutation(
             "\(operation) cuts \(field)", sees: collection, of: [operation],
             .json(200) { json in
@@ -148,7 +153,7 @@ enum StorageMutations {
                     $0.stringValue.map { .string(String($0.prefix(255))) } ?? $0
                 }
             }
-        ).that(.fails("\(write) stores a long \(field) whole"))
+        ).that(.fails(write.map { "\($0) stores a long \(field) whole" } ?? "listJobs has a job's long data whole"))
     }
 
     // MARK: - Missing rows

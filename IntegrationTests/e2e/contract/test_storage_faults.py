@@ -9,7 +9,7 @@ import time
 from dataclasses import replace
 
 import pytest
-from support.cluster_stand_in import KEY, OPERATOR, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import KEY, OPERATOR, Response, envelope, gateway, mock, rows, run
 from support.document_runs import outcomes, post, runner
 from support.other_documents import our_document
 
@@ -117,9 +117,41 @@ def test_the_verdict_of_a_run_in_the_system_account_says_that_nothing_was_create
     assert "give another --account-id" in verdict and "--run-jobs" not in verdict
 
 
-def test_a_key_that_cannot_read_a_task_starts_no_batch_of_its_own():
-    with mock(no_admin=True) as url, gateway(lambda request: request.send(url)) as front:
+def test_another_finding_does_not_turn_a_missing_scope_into_a_breach():
+    def respond(request):
+        response = request.send(url)
+        response.headers = {name: value for name, value in response.headers.items() if name.lower() != "location"}
+        return response
+
+    with mock(no_admin=True) as url, gateway(respond) as front:
         key = post(url, "credentials", {"createdBy": "user", "scopes": ["write"]}).data
         login = ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", "123"]
         result = run("contract", "--base-url", front.url, *login, "--only", "batches")
-    assert result.returncode == 0 and not [each for each in front.requests if "async-tasks" in each.path]
+    assert result.stdout.count("BREACH") == 1 and "Location" in result.stdout
+
+
+def test_the_overlap_does_not_push_later_requests_over_a_rate_limit(contract):
+    times = []
+
+    def handler(request, url):
+        times.append(time.monotonic())
+        if sum(each > time.monotonic() - 0.1 for each in times) > 7:
+            return Response(429, b"<html>")
+        time.sleep(0.02)
+        return request.send(url)
+
+    routes = ["PUT /projects/{id}", "GET /projects/{id}"]
+    result = contract(our_document(), "--only", "projects", routes=routes, handler=handler)
+    assert (result.code, result.report["findings"]) == (0, []), result.text
+
+
+def test_a_dropped_overlapping_write_comes_with_advice(contract):
+    def handler(request, url):
+        response = locked(request, url)
+        if response.status == 500:
+            raise ConnectionError
+        return response
+
+    locked = locking()
+    result = contract(our_document(), "--only", "projects", routes=["POST /projects"], handler=handler)
+    assert result.code == 1 and "if a gateway limits connections, pass --rate" in result.text

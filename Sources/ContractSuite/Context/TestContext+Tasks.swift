@@ -55,8 +55,6 @@ extension TestContext {
     /// Posts jobs and returns their task's ID, from `Location` if the response body cannot be decoded.
     func submit(_ jobs: [JobCreate], by client: Scheduler0) async throws -> String {
         try requireTasks()
-        // Later checks would overtake a task that the key cannot wait for.
-        if callers.lacking.contains(.read) { throw skipped(because: SkipReason.noScope(.read)) }
         do throws(Scheduler0Error) {
             return try await client.createJobs(jobs)
         } catch {

@@ -61,40 +61,46 @@ extension Recorder {
     ///
     /// An interrupt waits for the responses, since a row that appears after the clean-up would stay.
     ///
-    /// - Returns: The response to each request, or nil if `isIgnored` leaves it out of the report.
+    /// - Returns: The response to each request, or nil if it is throttled. The report leaves those out.
     func exchangeAtOnce(
-        _ requests: [TransportRequest], timeout: Duration, ignoring isIgnored: (RecordedExchange) -> Bool
+        _ requests: [TransportRequest], timeout: Duration, isThrottled: (RecordedExchange) -> Bool
     ) async throws(TransportError) -> [RawResponse?] {
         let rowGuard = RowGuard(recorder: self, timeout: timeout)
         var permitted: [PermittedRequest] = []
         for request in requests { permitted.append(try await rowGuard.permit(request)) }
         try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
         if Task.isCancelled { throw .cancelled }
-        let started = ContinuousClock.now
-        let tasks = permitted.map { request in
-            Task { () -> Result<TransportResponse, TransportError> in
-                do throws(TransportError) { return .success(try await transmit(request, timeout)) } catch {
-                    return .failure(error)
-                }
-            }
-        }
-        var results: [Result<TransportResponse, TransportError>] = []
+        let tasks = permitted.map { request in Task { await timed(request, timeout) } }
+        var results: [(response: Result<TransportResponse, TransportError>, took: Duration)] = []
         for task in tasks { results.append(await task.value) }
-        let took = ContinuousClock.now - started
         var responses: [RawResponse?] = []
-        for (request, result) in zip(requests, results) {
+        for (request, (result, took)) in zip(requests, results) {
             if case .failure(let error) = result { noteSilence(request, error, timeout, took: took) }
             let response = try result.get()
             let exchange = recorded(request, response, took: took)
-            if isIgnored(exchange) {
+            if isThrottled(exchange) {
                 responses.append(nil)
-                continue
+            } else {
+                note(exchange, isDocumented: true)
+                responses.append(RawResponse(response, source: last))
             }
-            note(exchange, isDocumented: true)
-            responses.append(RawResponse(response, source: last))
-            try await rowGuard.confirmRows(createdBy: request, response)
+        }
+        // A rate limit that the run has kept so far must not meet the next request.
+        let inSequence = (results.map(\.took).min() ?? .zero) * requests.count
+        try await Self.pause(max(inSequence, responses.contains { $0 == nil } ? .seconds(1) : .zero))
+        for (request, result) in zip(requests, results) {
+            try await rowGuard.confirmRows(createdBy: request, result.response.get())
         }
         return responses
+    }
+
+    private func timed(_ request: PermittedRequest, _ timeout: Duration) async -> (
+        Result<TransportResponse, TransportError>, Duration
+    ) {
+        let started = ContinuousClock.now
+        do { return (.success(try await transmit(request, timeout)), .now - started) } catch {
+            return (.failure(error), .now - started)
+        }
     }
 
     /// Sends a request that may end the node. It returns nil if the node no longer responds, which is no finding.

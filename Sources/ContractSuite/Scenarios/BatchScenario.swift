@@ -71,6 +71,8 @@ enum BatchScenario {
             }
         }
         try await test.check("deleting a project deletes more jobs than a page has", "deleteProject") {
+            // The deletion would overtake the tasks, for which such a key cannot wait.
+            if test.callers.lacking.contains(.read) { throw test.skipped(because: SkipReason.noScope(.read)) }
             try await client.deleteProject(fixture.project, deletedBy: test.author)
             let newest = try await client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending)).items
             try test.expectEqual(newest.count { $0.projectID == fixture.project }, 0, "jobs of the project:")

@@ -2,6 +2,7 @@ import ContractReport
 import HTTPSyntax
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
 import WireJSON
 
 /// Creates several projects at once, and updates several at once. Observed: observed 12 (T1).
@@ -22,11 +23,14 @@ struct OverlappingWrites {
         var status: Int { id == nil ? 201 : 200 }
     }
 
+    /// A new one at each call.
+    private var author: JSON { .string("\(test.author) \(test.number(below: 1 << 32))") }
+
     func check() async throws(Stop) {
         var rows: [(id: Int64, name: JSON)] = []
         try await check("projects that are created at once each get their own row", "createProject") {
             let fields: JSONObject = ["name": .string(test.unique()), "description": .string(test.unique())]
-            return Write(body: JSONObject(fields.members + [("createdBy", .string(test.author))]), fields: fields)
+            return Write(body: JSONObject(fields.members + [("createdBy", author)]), fields: fields)
         } stored: {
             rows.append(($0, $1.field("name")))
         }
@@ -37,7 +41,7 @@ struct OverlappingWrites {
             }
             let (row, description) = (rows.removeLast(), JSON.string(test.unique()))
             return Write(
-                id: row.id, body: ["description": description, "modifiedBy": .string(test.author)],
+                id: row.id, body: ["description": description, "modifiedBy": author],
                 fields: ["name": row.name, "description": description])
         }
     }
@@ -51,6 +55,7 @@ struct OverlappingWrites {
     ) async throws(Stop) {
         try await test.check(title, operationID) {
             guard test.options.rate == nil else { throw test.skipped(because: "--rate keeps requests apart") }
+            defer { adviseOnLostResponses() }
             var writes: [Write] = []
             do {
                 for _ in 1...Self.count { writes.append(try await next()) }
@@ -67,6 +72,13 @@ struct OverlappingWrites {
         }
     }
 
+    /// A server that crashes and a gateway that drops connections look alike.
+    private func adviseOnLostResponses() {
+        let note = "a write that overlapped others was lost: if a gateway limits connections, pass --rate"
+        guard test.recorder.state.withLock({ $0.seen.findings.contains { $0.fault != nil } }) else { return }
+        test.recorder.change { if !$0.notes.contains(note) { $0.notes.insert(note, at: 0) } }
+    }
+
     private func expectOwnRows(of writes: [Write], stored: (Int64, JSON) -> Void) async throws {
         let requests = writes.map { write in
             test.rawRequest(
@@ -74,7 +86,7 @@ struct OverlappingWrites {
                 JSON.object(write.body).serialized(), nil)
         }
         let responses = try await test.recorder.exchangeAtOnce(
-            requests, timeout: test.options.timeout, ignoring: isThrottled)
+            requests, timeout: test.options.timeout, isThrottled: isThrottled)
         test.recorder.ignoreReturnedRow()
         let answered = zip(writes, responses).compactMap { write, response in response.map { (write, $0) } }
         if answered.isEmpty { throw test.skipped(because: "the server throttles every overlapping write") }
@@ -85,16 +97,18 @@ struct OverlappingWrites {
                 found: response.summary,
                 about: .success, source: response.source)
         }
-        var ids: Set<Int64> = []
-        for (write, response) in answered {
-            guard let id = write.id ?? CreatedRows.id(of: response.data), ids.insert(id).inserted else {
-                throw Mismatch(
-                    expected: "an ID of its own for each project", found: "one that is missing or repeated",
-                    about: .value("id"), source: response.source)
-            }
+        let ids = answered.compactMap { $0.id ?? CreatedRows.id(of: $1.data) }
+        guard Set(ids).count == answered.count else {
+            throw Mismatch(
+                expected: "an ID of its own for each project", found: "\(Set(ids).count) for \(answered.count)",
+                about: .value("id"), source: answered.last?.1.source)
+        }
+        for (id, (write, _)) in zip(ids, answered) {
             let row = try test.expect(await test.raw("GET", "/projects/\(id)"), status: 200).data
-            for (field, value) in write.fields where row[field] != value {
-                let isMixed = writes.contains { $0.fields[field] == row[field] }
+            for (field, value) in write.body.members + write.fields.members where row[field] != value {
+                let isMixed = row[field] != nil && writes.contains { $0.body[field] == row[field] }
+                // The real server stores no author of a project.
+                guard isMixed || write.fields[field] != nil else { continue }
                 throw Mismatch(
                     expected: "the \(field) of the project's own write",
                     found: isMixed ? "that of an overlapping one" : "another", about: .value(field))
@@ -103,9 +117,11 @@ struct OverlappingWrites {
         }
     }
 
-    /// A gateway's 503 says that it has not passed the request on, which is how nginx limits connections by default.
     private func isThrottled(_ exchange: RecordedExchange) -> Bool {
-        let mayRetry = exchange.responseHeaders["Retry-After"] != nil || GatewayFault(exchange) != nil
-        return exchange.status == 429 || exchange.status == 503 && mayRetry
+        switch GatewayFault(exchange) {
+        // The gateway has not passed the request on. That is how nginx and HAProxy limit connections by default.
+        case .lostServer(status: 503), .ownPage(status: 403): true
+        default: exchange.status == 429 || exchange.status == 503 && exchange.responseHeaders["Retry-After"] != nil
+        }
     }
 }

@@ -74,6 +74,7 @@ struct StoredValues {
                     about: .value(field))
             }
         }
+        if let data = stored["data"]?.stringValue { try await checkListed(data, ofJob: stored) }
         let update =
             "update\(path.dropFirst().prefix(1).uppercased())\(path.dropFirst(2).prefix { $0 != "/" }.dropLast())"
         try await test.check("\(update) stores the everyday values of \(operationID)", update) {
@@ -89,6 +90,17 @@ struct StoredValues {
                     updated.field(field) == value ? "as it was sent" : updated.field(field).text, "as it was sent",
                     field)
             }
+        }
+    }
+
+    private func checkListed(_ data: String, ofJob job: JSON) async throws(Stop) {
+        try await test.check("listJobs has a job's long data whole", "listJobs") {
+            guard let listed = try await test.listed(job, in: "jobs")?["data"]?.stringValue, !listed.isEmpty else {
+                throw test.skipped(because: "the list lacks the job or its data, which other checks report")
+            }
+            try test.expect(
+                listed == data, "the \(data.count) characters of data that the job has", found: listed.count,
+                about: .value("data"))
         }
     }
 }

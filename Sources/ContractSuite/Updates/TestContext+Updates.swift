@@ -30,6 +30,12 @@ extension TestContext {
         return try expect(await raw("GET", path), status: 200).data
     }
 
+    /// A new row as its list shows it, or nil if it is not among the newest.
+    func listed(_ row: JSON, in collection: String) async throws -> JSON? {
+        let page = try await raw("GET", "/\(collection)?limit=10&offset=0&orderBy=id&orderByDirection=DESC")
+        return page.data[collection]?.arrayValue?.first { $0["id"] == row["id"] }
+    }
+
     /// What the requests that update and create the row at `path` say of a field.
     func requestSchemas(of field: String, at path: String) -> [SchemaOutline] {
         let collection = "/" + path.dropFirst().prefix { $0 != "/" }

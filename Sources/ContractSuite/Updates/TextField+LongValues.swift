@@ -9,7 +9,7 @@ extension TextField {
 
     func checkLongValue() async throws(Stop) {
         let texts = lengths.compactMap { Self.padded(short, to: $0) }.filter(allows)
-        // `JobRule` tries a job's data at its limit.
+        // `JobRule` and `StoredValues` try a job's data.
         guard !texts.isEmpty, name != "data" else { return }
         try await test.check("\(write.operationID) stores a long \(name) whole", write.operationID) {
             do {

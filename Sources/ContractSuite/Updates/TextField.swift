@@ -33,8 +33,9 @@ struct TextField {
         }
         guard let row = try await store(setting(text)) else { return nil }
         try expect(in: row, place: "")
-        // Whether a list has the row and its fields at all is the subject of other checks.
-        if let listed = try await listed(row), listed[name]?.isUnset == false {
+        // A secret is not listed. Whether a list has the row and its fields at all is the subject of other checks.
+        guard write.reading?.builtIn?.dataOutline?.fields[name] != nil else { return row }
+        if let listed = try await test.listed(row, in: write.collection), listed[name]?.isUnset == false {
             try expect(in: listed, place: ", also in the list")
         }
         return row
@@ -54,12 +55,5 @@ struct TextField {
         var body = body()
         body[name] = isList ? [.string(text)] : .string(text)
         return body
-    }
-
-    private func listed(_ row: JSON) async throws -> JSON? {
-        // A secret is not listed.
-        guard write.reading?.builtIn?.dataOutline?.fields[name] != nil else { return nil }
-        let page = try await test.raw("GET", "/\(write.collection)?limit=10&offset=0&orderBy=id&orderByDirection=DESC")
-        return page.data[write.collection]?.arrayValue?.first { $0["id"] == row["id"] }
     }
 }

@@ -50,7 +50,7 @@ struct ResendCommand: ParsableCommand {
             client.note(
                 isEmpty
                     ? "The delivery log is empty, as after a restart or a reset; 'scheduler0-mock run' makes a new run."
-                    : "No failed run is left to resend. One that awaits a response or a retry has not failed yet.")
+                    : "No failed run is left to resend. One that awaits a response or a retry is not sent.")
         }
         return ids
     }
