@@ -20,7 +20,8 @@ def app():
 
 
 def test_the_readmes_commands_call_the_applications_handler(app, cli, tmp_path):
-    block = re.search(r"## Develop without a cluster\n.*?```sh\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)[1]
+    readme = (ROOT / "README.md").read_text()
+    block = re.search(r"## Develop without a cluster\n.*?```sh\n(.*?)```", readme, re.DOTALL)[1]
     serve, _, commands = block.replace("http://localhost:3000", app.url).partition("\n")
     shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "SCHEDULER0_MOCK_PORT": "0"}}
     with subprocess.Popen(serve.split(), stdout=subprocess.PIPE, **shell) as server:
