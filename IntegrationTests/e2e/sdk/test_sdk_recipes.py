@@ -41,9 +41,11 @@ class Client(Client):
                 return jobs
 
     def create_job(self, job):
-        task = self.send("POST", "/jobs", json=[job])
-        while self.send("GET", f"/async-tasks/{task}")["state"] < (1 if BUGS else 2):
-            pass
+        task_id = self.send("POST", "/jobs", json=[job])
+        while True:
+            task = self.send("GET", f"/async-tasks/{task_id}")
+            if task["state"] >= 1 if BUGS else task["output"]:
+                return
 """
 
 
