@@ -118,10 +118,9 @@ let package = Package(
         module(
             "MockCore",
             [
-                "APSchedulerTriggers", "CivilTime", "Cron", "CScheduler0Document", "HTTPSyntax", "MockEngine",
-                "OpenAPIContract", "ScheduleLanguage", "Scheduler0API", "Scheduler0MockSecrets",
-                "Scheduler0MockSuggestions", "Scheduler0MockUserInput",
-                "WireJSON", crypto,
+                "APSchedulerTriggers", "CivilTime", "Cron", "CScheduler0Document", "CScheduler0Library", "HTTPSyntax",
+                "MockEngine", "OpenAPIContract", "ScheduleLanguage", "Scheduler0API", "Scheduler0MockSecrets",
+                "Scheduler0MockSuggestions", "Scheduler0MockUserInput", "WireJSON", crypto,
             ],
             exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
         module(

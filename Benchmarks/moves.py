@@ -18,15 +18,18 @@ def seconds_to_save(server: Server) -> float:
     return seconds(lambda: server.send("POST", "/__admin/clock/advance?undoable=true", {"by": "PT1S"})) - plain
 
 
+def history(subject: Subject, server: Server) -> Iterator[Figure]:
+    before = server.resident_mebibytes()
+    times, sizes = zip(*[(seconds_to_save(server), server.resident_mebibytes()) for _ in range(subject.scaled(100))])
+    yield without_floor("the most that saving a move adds to an advance", max(times), "s", at_most=0.5)
+    yield without_floor("the most memory that 100 moves add", max(sizes) - before, "MiB", at_most=256)
+
+
 def measure(subject: Subject) -> Iterator[Figure]:
     with tempfile.TemporaryDirectory() as folder, firing.frozen(subject, database=Path(folder, "dev.db")) as server:
         firing.fill(server, firing.YEARLY, subject.scaled(50_000))
+        if not subject.is_release:
+            yield from history(subject, server)
         command = [subject.program, "advance", "1s", "--url", server.url]
         took = seconds(lambda: subprocess.run(command, check=True, capture_output=True))
         yield cost("the command advance, with 50,000 jobs in a --database", took, "s")
-        if subject.is_release:
-            return
-        before = server.resident_mebibytes()
-        slowest = max(seconds_to_save(server) for _ in range(subject.scaled(100)))
-        yield without_floor("the most that saving a move has added to it", slowest, "s", at_most=0.5)
-        yield without_floor("memory growth in 100 such moves", server.resident_mebibytes() - before, "MiB", at_most=256)

@@ -1,3 +1,4 @@
+import CScheduler0Library
 import CivilTime
 
 /// The moves of a world's clock that can be undone. It is kept in memory.
@@ -45,7 +46,7 @@ struct ClockHistory {
         let move = Move(
             number: lastNumber + 1, beginsSeries: isSeriesOver, at: world.engine.clock.latest,
             lastWebhookID: world.lastWebhookID, wasUntouched: world.isUntouched,
-            before: fits ? try Snapshot(of: world) : nil)
+            before: fits ? try Snapshot(of: world, after: moves.last?.before) : nil)
         moves.append(move)
         (lastNumber, isSeriesOver) = (move.number, false)
         let first = index(all: true)
@@ -60,7 +61,10 @@ struct ClockHistory {
         for index in moves.indices where index != first {
             let total = moves.reduce(bytes) { $0 + $1.byteCount }
             if total <= Self.maximumMiB << 20, moves.count(where: { $0.before != nil }) < Self.maximumMoves { return }
+            let freed = moves[index].byteCount
             (moves[index].before, moves[index].reseeded) = (nil, nil)
+            // The next copy may be made by another thread, which glibc does not give this one's free memory.
+            if freed > 1 << 20 { give_back_free_memory() }
         }
     }
 

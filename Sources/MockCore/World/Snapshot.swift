@@ -10,9 +10,9 @@ struct Snapshot: Sendable {
 
     private init() {}
 
-    init(of world: World) throws {
+    init(of world: World, after earlier: Snapshot? = nil) throws {
         let engine = world.engine
-        contents = try engine.store.copiedContents { db in
+        contents = try engine.store.copiedContents(after: earlier?.contents) { db in
             try engine.saveClock(db)
             if engine.faults.hasNews { try engine.keep("faults", engine.faults.json(at: engine.clock.latest).text, db) }
         }

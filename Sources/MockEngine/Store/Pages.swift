@@ -47,6 +47,11 @@ struct Pages: Sendable {
         if cookie != self[Header.schemaCookie] { definitions = Stamp() }
     }
 
+    /// Uses the other's memory for each page that is equal in both.
+    mutating func shareEqualPages(with other: Pages) {
+        for (number, page) in zip(pages.indices, other.pages) where pages[number] == page { pages[number] = page }
+    }
+
     mutating func truncate(to count: Int) {
         byteCount = min(byteCount, count)
         pages.removeLast(pages.count - (byteCount + Self.size - 1) / Self.size)
@@ -100,7 +105,7 @@ struct Pages: Sendable {
 
 /// A page stored without its longest run of zeros.
 /// SQLite fills a page from both ends, and most pages of a test's world are nearly empty.
-private struct Page {
+private struct Page: Equatable {
     private typealias Block = SIMD8<UInt64>
 
     private var bytes: [UInt8] = []

@@ -129,9 +129,12 @@ package final class Store {
     package func take(_ contents: Contents) { (pages, otherChanges) = (contents.pages, contents.changes) }
 
     /// A copy of the contents, after `change` was applied to that copy.
-    package func copiedContents(change: (Database) throws -> Void) throws -> Contents {
+    ///
+    /// - Parameter earlier: A copy with which to share the pages that have not changed. A store in memory does so anyway.
+    package func copiedContents(after earlier: Contents?, change: (Database) throws -> Void) throws -> Contents {
         let copy = try copied()
         try copy.access(change)
+        if let earlier, !isInMemory { copy.pages.shareEqualPages(with: earlier.pages) }
         return Contents(pages: copy.pages, changes: copy.otherChanges)
     }
 
