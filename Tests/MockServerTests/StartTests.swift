@@ -1,3 +1,4 @@
+import ContractReport
 import MockCore
 import MockServer
 import SocketTesting
@@ -47,6 +48,17 @@ struct StartTests {
         #expect(error?.description.contains("bad.json") == true)
         #expect(error?.description.contains("/accounts") == true)
         #expect(error?.description.contains("\n") == false)
+    }
+
+    @Test func aSeedsDifferencesAreReportedBeforeTheStartReturns() async throws {
+        let report = try LiveReport.emptyReport(of: .standard)
+        let job: JSON = ["spec": "0 9 * * *", "startDate": "2099-01-05T09:00:00Z"]
+        try await withServer {
+            $0.world.seed = .document(["jobs": [job]], name: "seed")
+            $0.instruments.report = report
+        } body: { server in
+            #expect(server.statistics.liveReport.report?.findings.map(\.name) == ["cron-seconds-first"])
+        }
     }
 
     @Test func aUnixSocketServesBesideThePort() async throws {

@@ -107,7 +107,7 @@ struct ReportedFinding: Sendable {
 
 extension Statistics {
     /// Starts the report over all worlds, with the differences and the unlisted hosts that have occurred so far.
-    package func startReport(with report: Report) {
+    func startReport(with report: Report) {
         guard !liveReport.isStarted else { return }
         let earlier = differencesByAdvice
         liveReport.start(with: report)

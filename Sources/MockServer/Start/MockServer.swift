@@ -45,6 +45,7 @@ public enum MockServer {
                 listeners.append(try await .bind(address, connectionLimit: options.limits.connections))
             }
             let opened = try Opened(options, port: listeners[0].port)
+            await opened.router.worlds.start()
             let tls = options.tls(port: opened.port)
             for listener in listeners {
                 try await listener.serve(limits: options.limits, tls: tls, opened.router.respond)

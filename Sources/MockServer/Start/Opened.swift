@@ -29,6 +29,7 @@ struct Opened {
         try Self.checkControlTable()
         let clock = WallClock()
         let statistics = Statistics()
+        if let report = options.instruments.report { statistics.startReport(with: report) }
         let worlds: Worlds
         do {
             lock = try options.databasePath.map { path throws(StartError) in try DataFileLock(path) }

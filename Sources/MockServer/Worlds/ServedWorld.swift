@@ -1,5 +1,5 @@
 import CivilTime
-import ContractReport
+package import ContractReport
 import MockCore
 
 /// A world as the server holds it: its actor and its observers. Only this type knows which observers there are.
@@ -106,6 +106,8 @@ final class ServedWorld: Sendable {
 package struct Instruments: Sendable {
     package var sweep: SweepSession?
     package var archive: RecordingArchive?
+    /// The empty report over all worlds. It starts before the first world does, so that it misses nothing.
+    package var report: Report?
     /// The default world is rebuilt from this recording, and no world sends webhooks to outside addresses.
     package var replay: Recording?
     /// Lists the files that the server was started with, so that `save` replaces none of them.

@@ -64,8 +64,10 @@ final class Worlds: Sendable {
         loadsSeedQuickly = recipe.options.seed.isSmall
         let world = try Self.make(.default, recipe)
         registry.withLock { $0.places[.default] = .made(world) }
-        Task { await world.actor.worldChanged() }
     }
+
+    /// Gives the default world its first turn, which sets its alarm and passes on the findings about its seed.
+    func start() async { await find(.default)?.actor.worldChanged() }
 
     var certificate: ServerCertificate? { recipe.certificate }
     var aliases: WorldAliases { recipe.aliases }

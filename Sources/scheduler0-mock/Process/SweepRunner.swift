@@ -45,9 +45,8 @@ struct SweepRunner {
         var options = options
         options.instruments.sweep = session
         options.instruments.archive = keepsRecordings ? RecordingArchive() : nil
-        let report = try LiveReport.emptyReport(of: api ?? .standard)
+        if variant == nil { options.instruments.report = try LiveReport.emptyReport(of: api ?? .standard) }
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
-        if variant == nil { server.statistics.startReport(with: report) }
         let exitCode = Result {
             var variables = try ExecEnvironment.variables(server, options, environment)
             variables["SCHEDULER0_EXEC"] = try Exec.pluginInstructions(

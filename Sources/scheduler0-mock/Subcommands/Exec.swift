@@ -67,9 +67,9 @@ struct Exec: ParsableCommand {
         try verdict.apply(to: &report, environment)
         if options.world.strictContract { report.severities[.response] = .violation }
         if strictMode.strict { report.applyStrictMode() }
+        options.instruments.report = report
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
-        server.statistics.startReport(with: report)
         let result = Result {
             var variables = try ExecEnvironment.variables(server, options, environment)
             let accepted = report.acceptedDifferences.sorted()
