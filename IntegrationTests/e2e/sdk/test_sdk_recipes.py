@@ -44,7 +44,7 @@ class Client(Client):
         task_id = self.send("POST", "/jobs", json=[job])
         while True:
             task = self.send("GET", f"/async-tasks/{task_id}")
-            if task["state"] >= 1 if BUGS else task["output"]:
+            if task["output"] or (BUGS and task["state"] >= 1):
                 return
 """
 
