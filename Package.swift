@@ -36,8 +36,6 @@ let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
-let asyncHTTPClient = Target.Dependency.product(
-    name: "AsyncHTTPClient", package: "async-http-client", condition: .when(traits: ["AsyncHTTPClient"]))
 
 /// The Makefile sets this, because it links the program statically, which is untested with swift-crypto 5.
 let cryptoLimit: Version = Context.environment["S0MOCK_STATIC_LINK"] == nil ? "6.0.0" : "5.0.0"
@@ -61,12 +59,7 @@ let package = Package(
         .library(name: "Scheduler0Client", targets: ["Scheduler0Client", "Scheduler0API", "CivilTime", "WireJSON"]),
         .library(name: "Scheduler0Testing", targets: ["Scheduler0Testing"]),
     ],
-    traits: [
-        .trait(
-            name: "AsyncHTTPClient", description: "The deprecated members of HTTPTransport that use AsyncHTTPClient.")
-    ],
     dependencies: [
-        .package(url: "https://github.com/swift-server/async-http-client", from: "1.37.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
         .package(url: "https://github.com/apple/swift-asn1", from: "1.7.4"),
         .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
@@ -113,7 +106,7 @@ let package = Package(
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
         module(
             "Scheduler0Client",
-            ["CivilTime", "HTTPSyntax", "Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
+            ["CivilTime", "HTTPSyntax", "Scheduler0API", "Sockets", "WireJSON", nioCore, nioHTTP1]),
         module("MockEngine", ["CivilTime", "CScheduler0SQLite", "HTTPSyntax", "WireJSON"]),
         module(
             "MockCore",

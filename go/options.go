@@ -86,7 +86,7 @@ func (o Options) body() (object, error) {
 	return body, nil
 }
 
-// addFlaskSettings leaves out what is not set, because an older server refuses even the names.
+// addFlaskSettings leaves out what is not set, so that the run's settings apply.
 func (o Options) addFlaskSettings(body object) {
 	texts := map[string]string{"flaskPrefix": o.FlaskPrefix, "flaskTimezone": o.FlaskTimezone, "flaskAuth": o.FlaskAuth}
 	for name, text := range texts {

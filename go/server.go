@@ -16,13 +16,10 @@ import (
 
 const (
 	startLimit = 15 * time.Second
-	// The oldest minor version of the program that has every route that this package calls.
-	neededMinor   = 3
+	// The program must have the minor version of this package.
+	minorVersion  = "0.13"
 	hostsVariable = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 )
-
-// A server before 0.11.0 would only warn of these.
-var newerVariables = []string{hostsVariable, "SCHEDULER0_MOCK_FAULTS"}
 
 type server struct {
 	URL    string
@@ -80,22 +77,15 @@ func (s server) checkVersion() error {
 		}
 		version, _ = versions.LoadOrStore(s.URL, health.Version)
 	}
-	subject, needed := "this package", neededMinor
-	for _, name := range newerVariables {
-		if os.Getenv(name) != "" {
-			subject, needed = name, 11
-		}
-	}
-	var major, minor int
-	_, _ = fmt.Sscanf(version.(string), "%d.%d", &major, &minor) // An unreadable version counts as 0.0.
-	if major > 0 || minor >= needed {
+	if strings.HasPrefix(version.(string), minorVersion+".") {
 		return nil
 	}
 	source := s.URL
 	if s.isOurs {
 		source = program()
 	}
-	return fmt.Errorf("%s needs scheduler0-mock 0.%d.0 or later, but %s has version %s", subject, needed, source, version)
+	return fmt.Errorf("this package is of scheduler0-mock %s, but %s has version %s; use the same release for both",
+		minorVersion, source, version)
 }
 
 func program() string {

@@ -10,11 +10,9 @@ const { send } = require("./transport.js");
 const { spawn } = childProcess;
 
 const START_LIMIT_MS = 15_000;
-// The oldest minor version of the program that has every route that this package calls.
-const NEEDED_MINOR = 3;
+// The program must have the minor version of this package.
+const MINOR_VERSION = "0.13";
 const HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS";
-// A server before 0.11.0 would only warn of these.
-const NEWER_VARIABLES = [HOSTS_VARIABLE, "SCHEDULER0_MOCK_FAULTS"];
 
 /** @typedef {{ url: string, headers: Record<string, string>, isOurs: boolean }} Server */
 
@@ -35,9 +33,8 @@ async function findServer() {
   const given = givenURL();
   const url = given ?? await (ofProcess.ownServer ??= startServer(program));
   const server = { url, headers: token ? { Authorization: `Bearer ${token}` } : {}, isOurs: !given };
-  const variable = NEWER_VARIABLES.find((name) => process.env[name]), key = `${url} ${variable}`;
-  if (!ofProcess.checkedServers.has(key)) await checkVersion(server, given ?? program, variable);
-  ofProcess.checkedServers.add(key);
+  if (!ofProcess.checkedServers.has(url)) await checkVersion(server, given ?? program);
+  ofProcess.checkedServers.add(url);
   return server;
 }
 
@@ -49,19 +46,16 @@ function givenURL() {
   return (url.includes("://") ? url : `http://${url}`).replace(/(\/api\/v1)?\/*$/, "");
 }
 
-/**
- * @param {Server} server @param {string} source The server's URL or its program.
- * @param {string} [variable] One of `NEWER_VARIABLES` that is set.
- */
-async function checkVersion({ url, headers }, source, variable) {
+/** @param {Server} server @param {string} source The server's URL or its program. */
+async function checkVersion({ url, headers }, source) {
   const { version } = await send("GET", `${url}/__admin/`, "health", headers).then(JSON.parse).catch((error) => {
     throw new Error(`cannot use the server at ${url}: ${error.message}`, { cause: error });
   });
-  const [major, minor] = `${version}`.split(".").map(Number);
-  const needed = variable ? 11 : NEEDED_MINOR;
-  if (major > 0 || minor >= needed) return;
-  const subject = variable ?? "this package";
-  throw new Error(`${subject} needs scheduler0-mock 0.${needed}.0 or later, but ${source} has version ${version}`);
+  if (`${version}`.startsWith(`${MINOR_VERSION}.`)) return;
+  throw new Error(
+    `this package is of scheduler0-mock ${MINOR_VERSION}, but ${source} has version ${version}; ` +
+      "use the same release for both",
+  );
 }
 
 /** @param {string} program @returns {Promise<string>} The URL of a server that ends when this process does. */

@@ -1,20 +1,20 @@
-public import CivilTime
+package import CivilTime
 package import HTTPSyntax
-public import WireJSON
+package import WireJSON
 
 /// A webhook to send. The world only describes it; the server sends it and reports the outcome to the world.
-public struct Delivery: Sendable, Identifiable {
+package struct Delivery: Sendable, Identifiable {
     /// IDs increase in the order in which the deliveries were created.
-    public package(set) var id: Int64
-    public let method: String
-    public let url: String
-    public package(set) var headers: [(name: String, value: String)]
-    public package(set) var body: [UInt8]
-    public package(set) var cause = Cause()
+    package var id: Int64
+    package let method: String
+    package let url: String
+    package var headers: [(name: String, value: String)]
+    package var body: [UInt8]
+    package var cause = Cause()
     /// The fault that delays this webhook or keeps it from being sent.
-    public package(set) var fault: WebhookFault?
+    package var fault: WebhookFault?
     /// The real server's timeout for one delivery. Read in source: server-behaviour 6.5.
-    public static let timeLimit = Span.seconds(30)
+    package static let timeLimit = Span.seconds(30)
     /// Carries the world's time. The real server does not send it.
     package static let timeHeader = "X-Mock-Now"
     /// Tells a receiver in the test's process not to wait for the test's thread.
@@ -51,18 +51,18 @@ public struct Delivery: Sendable, Identifiable {
     package var sinkName: Substring? { URLParts(url).sinkName }
 
     /// Describes the run that caused a delivery. It is not part of the HTTP request.
-    public struct Cause: Sendable {
+    package struct Cause: Sendable {
         /// When the delivery was created, on the world's clock.
-        public package(set) var at = Instant.epoch
+        package var at = Instant.epoch
         /// The IDs of the jobs in their own API. The list is empty for a test invocation.
-        public package(set) var jobs: [JSON] = []
-        public package(set) var executorID: Int64?
+        package var jobs: [JSON] = []
+        package var executorID: Int64?
         /// The first attempt of a run is number 1.
-        public package(set) var attempt: Int64 = 1
+        package var attempt: Int64 = 1
         /// The scheduled time of the run, which its retries share.
-        public package(set) var runAt = Instant.epoch
+        package var runAt = Instant.epoch
         /// The names of the faults that affected the run or the webhook.
-        public package(set) var faults: [String] = []
+        package var faults: [String] = []
 
         package init(at: Instant = .epoch, executorID: Int64? = nil) {
             self.at = at

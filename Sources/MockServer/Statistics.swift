@@ -1,5 +1,5 @@
 import ContractReport
-public import MockCore
+package import MockCore
 import Synchronization
 
 /// What a server has counted since its start.
@@ -26,7 +26,7 @@ public final class Statistics: Sendable {
     package var worldsStoppedByQuota: Int { quotaStops.load(ordering: .relaxed) }
 
     /// The differences from the real server in all worlds, in the order in which they first occurred.
-    public var differences: [Differences.Entry] { differencesByAdvice.mergedByName }
+    package var differences: [Differences.Entry] { differencesByAdvice.mergedByName }
 
     var differencesByAdvice: [Differences.Entry] { reported.withLock(\.differences).filter { $0.count > 0 } }
 

@@ -9,9 +9,9 @@ extension StartError: LocalizedError {
 }
 
 extension HTTPClient.Failure: LocalizedError {
-    public var errorDescription: String? { description }
+    package var errorDescription: String? { description }
 }
 
 extension TrustRoots.Fault: LocalizedError {
-    public var errorDescription: String? { description }
+    package var errorDescription: String? { description }
 }

@@ -12,8 +12,8 @@ import NIOSSL
 /// Short messages that tell the user why a connection, a request or a bind has failed.
 ///
 /// The libraries' own messages are written for their developers, and some contain source locations.
-public enum NetworkErrorWords {
-    public static func describe(_ error: any Error) -> String {
+package enum NetworkErrorWords {
+    package static func describe(_ error: any Error) -> String {
         switch error {
         case let error as NIOConnectionError:
             error.connectionErrors.first.map { describe($0.error) } ?? "its name is not known"
@@ -62,7 +62,7 @@ public enum NetworkErrorWords {
     }
 
     /// Why a file cannot be opened. It is the system's message, unless this type has a plainer one.
-    public static func words(errno: Int32) -> String { describe(errno: errno) ?? String(cString: strerror(errno)) }
+    package static func words(errno: Int32) -> String { describe(errno: errno) ?? String(cString: strerror(errno)) }
 
     private static func describe(errno: Int32) -> String? {
         switch errno {

@@ -17,7 +17,7 @@ package struct TLSIdentity: Sendable {
         do {
             key = try NIOSSLPrivateKey(bytes: TrustRoots.pemText(at: keyFile), format: .pem)
         } catch {
-            let expected = "expected an unencrypted PEM key of the type RSA, P-256, P-384, P-521 or Ed25519"
+            let expected = "expected an unencrypted PEM key of the type RSA, P-256, P-384, P-521 or Ed25519, in UTF-8"
             let reason = access(keyFile, R_OK) == 0 ? expected : "it is missing or unreadable"
             throw ConnectionError("cannot read a private key from \(keyFile): \(reason)")
         }

@@ -17,10 +17,10 @@ import NIOSSL
 /// These are the system's, and those in `--ca-file`. `SSL_CERT_FILE` and `SSL_CERT_DIR` are read as OpenSSL reads them:
 /// each overrides only its own part of the system's roots, so it takes both to replace them. In a folder, only the
 /// files that `openssl rehash` has named are read, such as `5ad8a5d6.0`.
-public struct TrustRoots: Sendable {
+package struct TrustRoots: Sendable {
     /// Why certificates cannot be used, in one line for the person who named them.
-    public struct Fault: Error, Hashable, CustomStringConvertible {
-        public let description: String
+    package struct Fault: Error, Hashable, CustomStringConvertible {
+        package let description: String
     }
 
     private let replacesSystem: Bool
@@ -32,7 +32,7 @@ public struct TrustRoots: Sendable {
     /// - Parameters:
     ///   - caFile: PEM, with one certificate or more.
     ///   - environment: Where the two variables are looked for; nil is this process's.
-    public init(
+    package init(
         caFile: String? = nil, environment: [String: String]? = nil
     ) throws(Fault) {
         let environment = environment ?? ProcessInfo.processInfo.environment
@@ -80,22 +80,20 @@ public struct TrustRoots: Sendable {
         let certificates = (try? NIOSSLCertificate.fromPEMBytes(pemText(at: path))) ?? []
         guard !certificates.isEmpty else {
             throw Fault(
-                description: "\(path) contains no certificate: a PEM file begins with -----BEGIN CERTIFICATE-----")
+                description: "\(path) contains no certificate: a PEM file begins with -----BEGIN CERTIFICATE-----, "
+                    + "and is saved as UTF-8, not as UTF-16")
         }
         return certificates
     }
 
-    /// The ASCII text of a file. That drops byte order marks, and reads UTF-16 as Windows PowerShell writes it.
+    /// The contents of a file or a pipe. A byte order mark would hide the line that it precedes.
     static func pemText(at path: String) -> [UInt8] {
         guard let file = fopen(path, "r") else { return [] }
         defer { fclose(file) }
-        var text: [UInt8] = []
-        for _ in 0..<pemLimitBytes {
-            let byte = getc(file)
-            if byte == EOF { return text }
-            if (1..<0x80).contains(byte) { text.append(UInt8(byte)) }
+        return withUnsafeTemporaryAllocation(of: UInt8.self, capacity: pemLimitBytes) { buffer in
+            let count = buffer.baseAddress.map { fread($0, 1, pemLimitBytes, file) } ?? 0
+            return Array(buffer[..<count]).replacing("\u{FEFF}".utf8, with: [])
         }
-        return []
     }
 
     private static let pemLimitBytes = 16 << 20

@@ -106,9 +106,7 @@ package struct Trial {
     private func confirmedVerdict(of variant: Variant, at index: Int) throws(MissingRun) -> (Verdict, TestRun) {
         let first = try run(variant, index)
         let verdict = try self.verdict(of: variant, first)
-        let lacksSteps = verdict.outcome == .reported && passingRun.steps != nil && first.steps == nil
-        // The plugin of 0.1.0 watches a test's steps only in a repeated run.
-        guard verdict.needsRepeat || lacksSteps && variant.needsSteps else { return (verdict, first) }
+        guard verdict.needsRepeat else { return (verdict, first) }
         // Webhooks of one instant are sent at once, so any variant that leaves a second job can start a race.
         let mayRace = variant.isRace || Set(first.trace.runs).count < first.trace.runs.count
         for repetition in 1...(mayRace ? Self.raceTries + 1 : 1) {

@@ -60,7 +60,8 @@ import WireJSON
     @Test func eachElectionThatBeganRaisesTheTermUntilAReset() {
         for after: JSON in [0, 0, 5] { become("no-leader", ["after": after]) }
         _ = test.control("DELETE", "faults/no-leader")
-        for state: JSON in ["no_leader", "ready"] { _ = test.control("PUT", "cluster", ["state": state]) }
+        become("no-leader", [:])
+        _ = test.control("DELETE", "faults")
         _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2027-01-01T00:00:00Z"])
         #expect(health.hasSuffix("|5"))
         _ = test.control("POST", "reset")

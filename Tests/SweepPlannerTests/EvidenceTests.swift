@@ -110,7 +110,7 @@ import Testing
         ("'exitCode': 0", "'exitCode': 1, 'uncaught': 'KeyError'", .crash),
         ("'exitCode': 0", "'exitCode': 1, 'uncaught': 'json.decoder.JSONDecodeError'", .crash),
         ("'exitCode': 0", "'exitCode': 1, 'uncaught': 'urllib.error.HTTPError'", .error),
-        ("'exitCode': 0", "'exitCode': 1, 'crashed': true", .crash), ("'status': 200", "'status': 502", .error),
+        ("'exitCode': 0", "'exitCode': 1, 'uncaught': 'KeyError'", .crash), ("'status': 200", "'status': 502", .error),
         ("'status': 200", "'status': 404", .notFound), ("'status': 200", "'status': 302", .changed),
         ("'status': 404", "'status': 404", .asUsual), ("'words': [1, 2]", "'words': [1]", .asUsual),
         ("'words': [1, 2]", "'words': [1, 3]", .changed),

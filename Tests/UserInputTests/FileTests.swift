@@ -11,8 +11,9 @@ struct FileTests {
         do { return try file(bytes).json().text } catch { return error.description }
     }
 
-    @Test(arguments: ["{\"a\":\r\n\"ü🙂\"}", "a: ü🙂\r\n"], ["", "\u{FEFF}"])
-    func utf8AndUTF16AreReadWithOrWithoutABOM(_ text: String, _ mark: String) throws {
+    @Test(arguments: ["{\"a\":\r\n\"ü🙂\"}", "a: ü🙂\r\n"])
+    func utf8AndUTF16AreReadWithABOM(_ text: String) throws {
+        let mark = "\u{FEFF}"
         let units: [[UInt8]] = (mark + text).utf16.map { [UInt8($0 >> 8), UInt8($0 & 255)] }
         let forms: [[UInt8]] = [Array((mark + text).utf8), Array(units.joined()), units.flatMap { $0.reversed() }]
         for bytes in forms { #expect(try file(bytes).json() == ["a": "ü🙂"]) }
@@ -20,8 +21,9 @@ struct FileTests {
 
     @Test func anInvalidEncodingIsReportedWithLineAndColumn() {
         #expect(message([0x7B, 0x0A, 0x22, 0xFC, 0x22]).hasPrefix("f: line 2, column 2: byte 0xFC is not UTF-8"))
-        #expect(message([0xFF, 0xFE, 0x61, 0, 0, 0xD8, 0x61, 0]) == "f: line 1, column 2: invalid UTF-16")
-        #expect(message([0xFF, 0xFE, 0x61, 0, 0x61]) == "f: line 1, column 2: invalid UTF-16")
+        #expect(message([0xFF, 0xFE, 0x61, 0, 0, 0xD8, 0x61, 0]).hasPrefix("f: invalid UTF-16"))
+        #expect(message([0x61, 0, 0x3A, 0]).hasPrefix("f: line 1, column 2: byte 0x0 is not UTF-8"))
+        #expect(message([0xFF, 0xFE, 0x61, 0, 0x61]).hasPrefix("f: invalid UTF-16"))
     }
 
     @Test(arguments: [

@@ -29,7 +29,7 @@ def _escape(character: str) -> str:
 
 
 def warn(text: str, stacklevel: int) -> None:
-    """Emits a warning that `-W error` does not turn into an exception, because an earlier release allowed the call."""
+    """Emits a warning that `-W error` does not turn into an exception, because the call itself is valid."""
     with warnings.catch_warnings():
         warnings.simplefilter("always")
         warnings.warn(printable(f"scheduler0-mock: {text}"), stacklevel=stacklevel + 1)

@@ -24,8 +24,8 @@ from .world import World
 __tracebackhide__ = True
 START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
-#: The oldest version of the program that has every route that this package calls.
-NEEDED_VERSION = (0, 3)
+#: The program must have the minor version of this package.
+MINOR_VERSION = "0.13"
 FAULTS_VARIABLE = "SCHEDULER0_MOCK_FAULTS"
 _HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 
@@ -120,11 +120,8 @@ class Server:
                 self._launch(find_program(self._binary))
         if self._options.get("no_admin"):
             return self
-        self._check_version("this package", NEEDED_VERSION)
-        if os.environ.get(FAULTS_VARIABLE):
-            self._check_version(FAULTS_VARIABLE, (0, 11))
+        self._check_version()
         if not self._is_ours and (hosts := self._options["webhook_hosts"]):
-            self._check_version("the list of webhook hosts", (0, 11))
             variables = {_HOSTS_VARIABLE: hosts, "SCHEDULER0_EXEC": os.environ.get("SCHEDULER0_EXEC", "")}
             self._control("POST", "test/settings", {"environment": variables})  # It fails if the server allows more.
         if self._options.get("profile_file"):
@@ -189,13 +186,14 @@ class Server:
         self.url = line.split()[-1]
         trust.note_start(self.url)
 
-    def _check_version(self, subject: str, oldest: "tuple[int, int]") -> None:
+    def _check_version(self) -> None:
         version = self._control("GET", "health")["version"]
-        if tuple(map(int, version.split(".")[:2])) < oldest:
+        if not version.startswith(f"{MINOR_VERSION}."):
             server = find_program(self._binary) if self._is_ours else self.url
             self.stop()
-            needed = "{}.{}.0".format(*oldest)
-            raise ServerError(f"{subject} needs scheduler0-mock {needed} or later, but {server} has version {version}")
+            raise ServerError(
+                f"this package is of scheduler0-mock {MINOR_VERSION}, but {server} has version {version}; "
+                "use the same release for both")
 
     def _has_ended(self) -> bool:
         return bool(self._process and self._starter == os.getpid() and self._process.poll() is not None)

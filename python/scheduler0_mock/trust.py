@@ -1,6 +1,7 @@
 """The files with which clients verify a mock on this machine that serves HTTPS."""
 
 import atexit
+import codecs
 import os
 import re
 import shutil
@@ -136,7 +137,7 @@ def _read(path: str) -> bytes:
         if os.path.isdir(path):
             names = [name for name in sorted(os.listdir(path)) if re.fullmatch(r"[0-9a-f]{8}\.\d+", name)]
             return b"".join(_read(os.path.join(path, name)) for name in names)
-        # This drops a byte order mark, which would be in the middle of the bundle.
-        return re.sub(rb"[^\x01-\x7f]", b"", Path(path).read_bytes()) + b"\n"
+        # A byte order mark would be in the middle of the bundle.
+        return Path(path).read_bytes().replace(codecs.BOM_UTF8, b"") + b"\n"
     except OSError:
         return b""

@@ -157,8 +157,8 @@ def test_a_program_for_another_processor(tmp_path):
 
 
 def test_a_program_of_another_version(monkeypatch):
-    monkeypatch.setattr("scheduler0_mock.server.NEEDED_VERSION", (7, 1))
-    with pytest.raises(ServerError, match="needs scheduler0-mock 7.1.0 or later, but .* has version"):
+    monkeypatch.setattr("scheduler0_mock.server.MINOR_VERSION", "7.1")
+    with pytest.raises(ServerError, match="is of scheduler0-mock 7.1, but .* has version"):
         Server().start()
 
 

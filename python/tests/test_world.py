@@ -1,4 +1,4 @@
-"""Arguments that earlier releases accepted, complete lists, and text that is safe to print."""
+"""Lenient arguments, complete lists, and text that is safe to print."""
 
 import sys
 

@@ -141,8 +141,8 @@ def test_baseline_files_are_validated(check):
 @pytest.mark.parametrize(("option", "limit"), [("--har", 256), ("--openapi", 64), ("--baseline", 16)])
 def test_an_unreadable_file_exits_2_with_the_reason(check, tmp_path, option, limit):
     assert "file2: line 2, column 8: not JSON" in check(2, GREEN, option, b'{\n"a": 1,}')
-    assert "gzip archive" in check(2, GREEN, option, gzip.compress(b"{}"))
-    assert "zip archive" in check(2, GREEN, option, b"PK\3\4")
+    assert "unpack it" in check(2, GREEN, option, gzip.compress(b"{}"))
+    assert "unpack it" in check(2, GREEN, option, b"PK\3\4\x14\0")
     with (tmp_path / "large").open("wb") as file:
         file.truncate(limit * 2**20 + 1)
     assert f"larger than {limit} MiB" in check(2, GREEN, option, "large")

@@ -53,31 +53,24 @@ def test_a_response_that_cannot_be_read_is_an_error(cli, url, command, change, e
 
 
 @pytest.mark.parametrize("command, path", [
-    ("jobs", "deliveries/pending"), ("jobs 1", "failures"), ("status", "forwarding"), ("reset", "quota"),
+    ("jobs", "deliveries/pending"), ("jobs 1", "failures"), ("status", "forwarding"), ("reset", "seed/reload"),
 ])
-def test_a_failing_operation_is_not_taken_for_an_older_server(cli, url, command, path):
-    with changing(url, statuses={path: 500}) as server:
+@pytest.mark.parametrize("status", [400, 404, 500])
+def test_a_failing_operation_is_an_error(cli, url, command, path, status):
+    with changing(url, statuses={path: status}) as server:
         done = cli(*command.split(), "--url", server.url)
     assert (done.returncode, "not today" in done.stderr) == (2, True)
 
 
-def test_an_older_server_may_lack_fields_and_operations(cli, url):
-    unknown = {"deliveries/pending": 400, "failures": 404, "forwarding": 405, "quota": 404, "seed/reload": 404}
-    expected = {"advance 2d": "2 runs, 2 succeeded", "jobs": "09:00:00Z success", "jobs 1": "tea", "reset": "Reset"}
-    with changing(url, without("label", "notices", "cutShort"), unknown) as server:
-        for command, text in expected.items():
-            done = cli(*command.split(), "--url", server.url)
-            assert (done.returncode, done.stderr, text in done.stdout) == (0, "", True), command
-
-
-def test_a_newer_server_may_add_fields_and_states(cli, url):
-    def newer(row):
-        return {**row, "priority": 7, **({"state": "deferred"} if "attempts" in row else {})}
-
-    with changing(url, newer) as server:
-        assert "1 run, 1 succeeded" in cli("advance", "1d", "--url", server.url).stdout
-        assert "09:00:00Z deferred" in cli("jobs", "--url", server.url).stdout
-        assert json.loads(cli("jobs", "--json", "--url", server.url).stdout)["jobs"][0]["priority"] == 7
+@pytest.mark.parametrize("step, code", [(-1, 2), (0, 0), (1, 2)])
+def test_a_server_must_have_the_same_minor_version(cli, url, step, code):
+    major, minor, _ = cli("--version").stdout.split(".")
+    version = f"{major}.{int(minor) + step}.99"
+    with changing(url, lambda row: {**row, "version": version} if "uptimeSeconds" in row else row) as server:
+        done = cli("advance", "1d", "--url", server.url)
+    assert done.returncode == code
+    assert (f"of scheduler0-mock {major}.{minor}, but {server.url} has version {version}" in done.stderr) == bool(code)
+    assert ("2026-01-01T" in cli("clock", "--url", url).stdout.splitlines()[0]) == bool(code)
 
 
 def test_a_failed_query_is_not_an_empty_list(tmp_path):
@@ -88,15 +81,3 @@ def test_a_failed_query_is_not_an_empty_list(tmp_path):
     assert (response.status, b"no such table: executors" in response.body) == (500, True)
 
 
-def test_a_server_without_a_history_of_moves_still_advances(cli, url):
-    def respond(request):
-        is_new = any(name in request.target for name in ("undo", "clock/history", "deliveries/failed", "webhook-hosts"))
-        return Response(400, b'{"error": "unknown"}') if is_new else request.send(url)
-
-    with gateway(respond) as server:
-        for command in ("clock real", "advance 1d", "clock freeze 2040-01-01", "run 1 1", "resend 1 2", "status"):
-            done = cli(*command.split(), "--url", server.url)
-            assert (done.returncode, "undo" in done.stdout + done.stderr) == (0, False), (command, done.stderr)
-        for command in ("undo", "resend --failed"):
-            done = cli(*command.split(), "--url", server.url)
-            assert (done.returncode, f"too old for '{command}'" in done.stderr) == (2, True)

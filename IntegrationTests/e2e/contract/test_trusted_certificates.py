@@ -42,7 +42,7 @@ def is_trusted(cli, tmp_path):
     return connect
 
 
-@pytest.mark.parametrize("encoding", ["ascii", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("encoding", ["ascii", "utf-8-sig"])
 def test_a_servers_own_certificate_is_trusted(is_trusted, tmp_path, encoding):
     certificate(own := tmp_path / "own.pem")
     assert is_trusted(own, own, encoding=encoding)

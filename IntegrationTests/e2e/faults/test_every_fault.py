@@ -51,7 +51,7 @@ DATA = json.dumps({
 QUOTA = 100
 PROMPT = {"prompt": "Remind me every day at 9am"}
 #: The reads of the control API that show the active faults or the server's age, or that never end.
-UNCOMPARED_READS = {"/faults", "/cluster", "/state", "/recording", "/test/summary", "/health", "/events"}
+UNCOMPARED_READS = {"/faults", "/state", "/recording", "/test/summary", "/health", "/events"}
 
 
 class Day:

@@ -128,10 +128,9 @@ def test_such_a_secret_also_fails_while_the_clock_runs():
         assert "has a line break" in world.deliveries(at_least=1)[0].reason
 
 
-@pytest.mark.parametrize("url, secrets", [
-    ("/__sink/a", ["hush", "not-the-secret", None]), ("/__sink/a?x=1", ["not-the-secret", None, "hush"]),
-])
-def test_a_resent_webhook_and_its_forged_copies_have_the_order_of_a_scheduled_one(scheduler0_mock, cli, url, secrets):
+@pytest.mark.parametrize("url", ["/__sink/a", "/__sink/a?x=1"])
+def test_forged_copies_come_before_a_scheduled_and_a_resent_webhook(scheduler0_mock, cli, url):
+    secrets = ["not-the-secret", None, "hush"]
     world = scheduler0_mock
     create_jobs(world, 1, executorId=executor_with_secret(world, url, "hush"))
     world.sink("a").answer(401)

@@ -105,18 +105,13 @@ def test_a_handler_sees_all_webhooks_that_sinks_get_at_its_instant(scheduler0_mo
     assert "every response matches" in cli("replay", "bug.json").stdout
 
 
-@pytest.mark.parametrize("name, rule, status, expected", [
-    ("webhook-twice", {"times": 4}, 200, {1: 0, 2: 39, 3: 40}),
-    ("webhook-overlap", {"every": 5}, 200, {5: 4, 10: 39, 15: 40}),
-    ("wrong-secret", {"after": 3}, 200, {4: 0, 5: 5, 6: 7}),
-    ("wrong-secret", {"every": 5}, 401, {5: 0, 10: 27, 15: 40}),
+@pytest.mark.parametrize("name, status, count", [
+    ("webhook-twice", 200, 2), ("webhook-overlap", 200, 2), ("wrong-secret", 200, 2), ("wrong-secret", 401, 3),
 ])
-def test_the_order_is_the_usual_one_of_0_10_0(scheduler0_mock, name, rule, status, expected):
-    """`expected` has the positions of three jobs' first copies after the first 32 webhooks, as that release ran."""
+def test_each_webhook_comes_together_with_its_copies(scheduler0_mock, name, status, count):
     world = scheduler0_mock
     create_jobs(world, 70)
     world.sink("quickstart").answer(status)
-    world.fault(name, **rule)
+    world.fault(name, every=5)
     world.advance(hours=1)
-    later = jobs_at_sink(world)[32:]
-    assert {job: later.index(job) for job in expected} == expected
+    assert jobs_at_sink(world) == [job for job in range(1, 71) for _ in range(1 if job % 5 else count)]

@@ -228,7 +228,7 @@ def pem(parts, tmp_path):
 
 
 @pytest.mark.parametrize(("certificate", "key", "encoding"), [
-    ("ec", "sec1", "utf-8-sig"), ("rsa+root", "pkcs1", "utf-16"), ("pkcs8+ec+root", None, None),
+    ("ec", "sec1", "utf-8-sig"), ("rsa+root", "pkcs1", None), ("pkcs8+ec+root", None, None),
 ])
 def test_the_users_certificate_is_served_under_a_name_that_it_has(cli, pem, monkeypatch, certificate, key, encoding):
     with Server(tls_cert=pem(certificate, encoding), tls_key=key and pem(key, encoding)) as server:

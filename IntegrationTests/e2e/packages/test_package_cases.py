@@ -145,14 +145,12 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
     assert output.count("warning: SCHEDULER0_MOCK_") == sum(text.startswith("SCHEDULER0_") for text in prints), output
 
 
-@pytest.mark.parametrize("version, variables, needed", [
-    ("0.1.0", {}, "0.3.0"), ("0.10.1", {"WEBHOOK_HOSTS": "localhost"}, "0.11.0"),
-    ("0.10.1", {"FAULTS": "new-field"}, "0.11.0"),
-])
-def test_an_older_program_is_told_the_version_that_is_needed(driver, version, variables, needed):
+@pytest.mark.parametrize("version", ["0.12.0", "0.130.0"])
+def test_a_server_of_another_minor_version_is_refused(driver, cli, version):
+    own = cli("--version").stdout.rpartition(".")[0]
     health = json.dumps({"status": "ok", "version": version, "uptimeSeconds": 0}).encode()
     folder, command, _ = driver
     with receiver(lambda request: request.reply(body=health)) as older:
-        code, output = run(folder, *command, **prefixed({"URL": older.url, **variables}), CASES='{"any": {}}')
+        code, output = run(folder, *command, **prefixed({"URL": older.url}), CASES='{"any": {}}')
     assert code != 0
-    assert f"needs scheduler0-mock {needed} or later, but {older.url} has version {version}" in output
+    assert f"is of scheduler0-mock {own}, but {older.url} has version {version}" in output

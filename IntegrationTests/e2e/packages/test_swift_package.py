@@ -7,8 +7,7 @@ import shutil
 import pytest
 from support.checkout import ROOT
 from support.client_packages import PACKAGES, run, samples, succeed, sweep
-from support.public_names import swift_import_flags
-from support.swift_programs import SWIFT_TESTING, build_tests
+from support.swift_programs import SWIFT_TESTING, build_tests, swift_import_flags
 
 pytestmark = pytest.mark.extra
 
@@ -36,7 +35,7 @@ def test_the_manuals_samples_pass(tests, tmp_path, profile):
 
 def test_the_client_exports_no_other_module(tmp_path):
     (tmp_path / "main.swift").write_text("import Scheduler0Client\ntypealias Names = (Scheduler0, Node, Zone, JSON)\n")
-    _, output = run(tmp_path, "swiftc", "-typecheck", *swift_import_flags(ROOT), "main.swift")
+    _, output = run(tmp_path, "swiftc", "-typecheck", *swift_import_flags(), "main.swift")
     assert set(re.findall(r"cannot find type '(\w+)'", output)) == {"Node", "Zone", "JSON"}, output
 
 

@@ -1,62 +1,48 @@
-"""Recordings written by each release's own program (see record_release.py) replay."""
+"""Recordings written by each release's own program (see record_release.py) run to their end."""
 
+import json
 import re
 
 import pytest
-from support.released_files import (
-    RELEASES,
-    as_written_by,
-    comparable,
-    read_recording,
-    recording_releases,
-    recordings,
-    revision,
-    version,
-)
+from support.released_files import RELEASES, comparable, read_recording, recordings, version
 
 
-def each_recording(pattern):
-    """A revision selects old rules, so each is a case. CI takes the first and the last."""
-    return pytest.mark.parametrize("release, file", [
-        pytest.param(release, file, id=f"{release.name}/{file.name}",
-                     marks=[pytest.mark.slow] if release in releases[1:-1] else [])
-        for file, releases in recordings(pattern).items()
-        for release in releases
-    ])
+def listed_differences():
+    """Maps a recording to its steps that differ. A row must follow the comment with its reason."""
+    steps = {}
+    for section in (RELEASES / "differences.tsv").read_text().split("\n\n")[1:]:
+        reason, *rows = section.splitlines()
+        assert reason.startswith("# ") and rows, section
+        for name, numbers in (row.split("\t") for row in rows):
+            steps.setdefault(RELEASES / name, set()).update(map(int, numbers.split()))
+    return steps
 
 
-@each_recording("*")
-def test_a_released_recording_replays(cli, tmp_path, release, file):
-    count = len(read_recording(file)["steps"])
-    result = cli("replay", as_written_by(release, file, tmp_path))
-    assert result.returncode == 0, result.stdout + result.stderr
-    assert f"Replayed {count} of {count} steps" in result.stdout
+@pytest.mark.parametrize("file", recordings(), ids=lambda file: f"{file.parents[1].name}/{file.name}")
+def test_a_released_recording_differs_only_as_listed(cli, tmp_path, file):
+    recording = read_recording(file)
+    (tmp_path / "recording.json").write_text(json.dumps(recording))
+    result = cli("replay", tmp_path / "recording.json")
+    count = len(recording["steps"])
+    assert f"Replayed {count} of {count} steps" in result.stdout, result.stdout + result.stderr
+    steps = set(map(int, re.findall(r"^(?:First d|D)ifference at step (\d+) ", result.stdout, re.MULTILINE)))
+    row = f"{file.relative_to(RELEASES)}\t{' '.join(map(str, sorted(steps)))}"
+    assert steps == listed_differences().get(file, set()), f"{row}\n{result.stdout}"
+    assert result.returncode == bool(steps)
+    assert not steps or f"It was recorded by {version(file.parents[1])}" in result.stdout
+
+
+def test_each_listed_recording_exists():
+    assert set(listed_differences()) <= set(recordings())
 
 
 def test_the_revision_of_recordings_has_risen(scheduler0_mock):
-    """A recording of the current revision is replayed without excuses."""
-    assert max(map(revision, recording_releases())) < scheduler0_mock.call("GET", "recording")["revision"]
+    latest = max(read_recording(file).get("revision", 0) for file in recordings())
+    assert latest < scheduler0_mock.call("GET", "recording")["revision"]
 
 
-@pytest.mark.parametrize("name, has_prompts", [("test_hours-1-2", True), ("test_manual_runs-server", False)])
-def test_replay_says_that_it_has_not_compared_older_prompts(cli, name, has_prompts):
-    (file,) = [file for file, releases in recordings(f"{name}-*").items() if RELEASES / "46fdd14" in releases]
-    assert re.findall(r"Not compared: (\d+) prompts", cli("replay", file).stdout) == ["16"] * has_prompts
-
-
-@each_recording("test_unused_fields_and_prompts-*")
-@pytest.mark.parametrize("position", [0, -1], ids=["ordinary", "urgent"])
-def test_a_correction_excuses_no_other_change(cli, tmp_path, release, file, position):
-    text = as_written_by(release, file, tmp_path).read_text()
-    year = list(re.finditer(r'send_at\\?": ?\\?"(2026)', text))[position]
-    (tmp_path / "changed.json").write_text(text[: year.start(1)] + "1999" + text[year.end(1) :])
-    assert cli("replay", tmp_path / "changed.json").returncode == 1
-
-
-def test_each_recording_is_stored_once_and_belongs_to_a_release():
-    stored = set(RELEASES.glob("*/recordings/*"))
-    assert stored == set(recordings())
-    assert len({(file.name, comparable(file)) for file in stored}) == len(stored)
+def test_each_recording_is_stored_once():
+    assert len({(file.name, comparable(file)) for file in recordings()}) == len(recordings())
 
 
 def test_the_readme_has_each_release():

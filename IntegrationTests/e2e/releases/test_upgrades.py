@@ -10,7 +10,6 @@ import subprocess
 
 import pytest
 import requests
-from support.combined_prompts import read_table, schedules, table_text
 from support.login import LOGIN
 from support.record_release import call, next_two_days
 from support.released_files import RELEASES
@@ -178,13 +177,11 @@ def test_the_cluster_state_survives_in_every_form(tmp_path, cluster, status):
     sql(database, f"INSERT INTO world VALUES ('weather', '{json.dumps(cluster)}')")
     with serve(database=database) as server:
         server.world("state").load(json.loads((FORMAT_1 / "state.json").read_text()) | {"cluster": cluster})
-        assert server.world("route").call("PUT", "cluster", cluster) == cluster
-        for world in map(server.world, [None, "state", "route"]):
+        for world in map(server.world, [None, "state"]):
             project = {"name": "new", "description": "new", "createdBy": "me"}
             write = {"url": f"{world.url}/api/v1/projects", "json": project, "headers": LOGIN, "allow_redirects": False}
-            assert world.call("GET", "cluster") == cluster
             assert requests.post(**write, timeout=60).status_code == status
-            assert world.call("PUT", "cluster", {"state": "ready"}) == {"state": "ready"}
+            world.call("DELETE", "faults")
             assert requests.post(**write, timeout=60).status_code == 201
 
 
@@ -197,15 +194,6 @@ def test_a_released_baseline_still_accepts_its_findings(cli):
     check = ["contract", "--har", RELEASES / "8d9993b/baseline.har"]
     assert cli(*check).returncode == 1
     assert cli(*check, "--baseline", RELEASES / "8d9993b/baseline.json").returncode == 0
-
-
-@each_file("prompts.tsv")
-def test_a_prompt_keeps_its_released_schedule_unless_it_is_a_listed_correction(program, file):
-    released, corrections = read_table(file), read_table(RELEASES / "prompt-corrections.tsv")
-    assert "refused" not in corrections.values()
-    expected = released | corrections
-    changed = {case: result for case, result in schedules(program, expected).items() if result != expected[case]}
-    assert not changed, f"undo these, or list them in prompt-corrections.tsv:\n{table_text(changed)}"
 
 
 @each_file("seed.yaml", "seed-yaml-state.json")

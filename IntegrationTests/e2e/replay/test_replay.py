@@ -167,22 +167,50 @@ def test_an_older_release_may_differ_as_intended(scheduler0_mock, assert_replays
     assert "/data/createdBy is" in added
     assert added.endswith("the field is new (and 1 more like it)")
     assert reworded.endswith("the wording has changed")
-    assert result.endswith("made by an older release, and differs only as noted.")
+    assert result.endswith("The recording differs only as noted.")
 
 
-def test_a_replay_ends_where_a_corrected_status_leads_elsewhere(scheduler0_mock, assert_replays, replay):
-    api(scheduler0_mock, "GET", "/api/v1/projects/123")
-    scheduler0_mock.call("PUT", "state", {"projects": [{"id": 5}]})
-    api(scheduler0_mock, "GET", "/api/v1/projects/123")
+def test_every_step_runs_and_each_difference_is_listed(scheduler0_mock, assert_replays, replay):
+    for _ in range(3):
+        api(scheduler0_mock, "GET", "/api/v1/projects/123")
     recording = assert_replays(scheduler0_mock)
-    before, load, after = recording["steps"][-3:]
-    load["response"]["status"] = 400
-    after["response"].update(status=200, body=before["response"]["body"])
-    assert replay(recording)[0] == 1
-    code, output = replay({**recording, "revision": 0})
-    assert code == 0
-    assert f"this may follow from step {load['step']}" in output
-    assert f"Replayed {load['step']} of {after['step']} steps" in output
+    first, _, last = recording["steps"][-3:]
+    first["response"]["status"] = 400
+    last["response"]["body"] = last["response"]["body"].replace('"id":123', '"id":5')
+    code, output = replay({**recording, "revision": 3, "server": "0.3.0"})
+    status, field, result = output.splitlines()
+    assert code == 1
+    assert f"step {first['step']} (" in status and status.endswith("the status is 200, but 400 was recorded")
+    assert f"step {last['step']} (" in field and field.endswith("/data/id is 123, but 5 was recorded")
+    assert result.startswith(f"Replayed {last['step']} of {last['step']} steps: 2 differences. It was recorded by 0.3.0")
+
+
+def with_steps(recording, steps):
+    events = sorted([*steps, *(step["response"] for step in steps if "response" in step)], key=lambda each: each["order"])
+    for order, event in enumerate(events):
+        event["order"] = order
+    return {**recording, "steps": steps, "stepCount": len(steps)}
+
+
+@pytest.mark.parametrize("change, message", [("lacks", "was not recorded"), ("has more", "the webhook was not sent")])
+def test_unmatched_webhooks_are_listed_without_waiting(
+    scheduler0_mock, receiver, assert_replays, replay, change, message
+):
+    scheduler0_mock.deliver_to(receiver.url, path="/hook")
+    job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "0 0 * * * *"}
+    api(scheduler0_mock, "POST", "/api/v1/jobs", [{**job, "startDate": "2026-01-01T01:00:00Z"}])
+    scheduler0_mock.advance(hours=30)
+    scheduler0_mock.run(1)
+    recording = assert_replays(scheduler0_mock)
+    if change == "lacks":
+        steps = [step for step in recording["steps"] if step["kind"] != "webhook"]
+    else:
+        steps = [step for step in recording["steps"] if step.get("request", {}).get("path") != "/api/v1/jobs"]
+    # A wait of five seconds for each of the 31 would exceed the command's time limit.
+    code, output = replay(with_steps(recording, steps))
+    assert code == 1
+    assert output.count(message) == (21 if change == "lacks" else 31)
+    assert f"Replayed {len(steps)} of {len(steps)} steps" in output
 
 
 @pytest.mark.parametrize(

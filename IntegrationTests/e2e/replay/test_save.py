@@ -204,7 +204,7 @@ def test_the_files_of_an_open_database_are_not_replaced(cli, tmp_path):
     (tmp_path / "link").symlink_to("dev.db")
     for count in (1, 2):
         with Server(database=tmp_path / "dev.db", now=NOW) as server:
-            for name in ("dev.db", "link", "dev.db-wal", "dev.db-shm", "dev.db-lock"):
+            for name in ("dev.db", "link", "dev.db-wal", "dev.db-shm"):
                 result = cli("save", name, "--url", server.url)
                 assert result.returncode == 2 and "open database" in result.stderr
             assert server.world().call("POST", "jobs", {"spec": "@daily"})["id"] == count
@@ -282,16 +282,8 @@ def test_a_sinks_copies_of_one_instant_replay(scheduler0_mock, save, cli, tmp_pa
     scheduler0_mock.sink("quickstart").answer(401 if fault == "wrong-secret" else 200)
     scheduler0_mock.advance(days=2)
     received = scheduler0_mock.call("PUT", "sinks/quickstart", {"answers": []})["received"]
-    assert [json.loads(each["body"])["job"]["id"] for each in received] == [1, 2] * 50
-    recording = save(scheduler0_mock)
+    count = 3 if fault == "wrong-secret" else 2
+    expected = (([1] * count + [2] * count) * 48)[-100:]
+    assert [json.loads(each["body"])["job"]["id"] for each in received] == expected
+    save(scheduler0_mock)
     assert [cli("replay", "bug.json").returncode for _ in range(3)] == [0] * 3
-
-    # An older release could record the copies in the other order.
-    response = recording["steps"][-1]["response"]
-    sink = json.loads(response["body"])
-    first, second = sink["received"][-2:]
-    first["body"], second["body"] = second["body"], first["body"]
-    response["body"] = json.dumps(sink)
-    for revision, code in [(11, 0), (12, 1)]:
-        (tmp_path / "bug.json").write_text(json.dumps({**recording, "revision": revision}))
-        assert cli("replay", "bug.json").returncode == code

@@ -7,6 +7,7 @@ CHECKOUT is that release, after `make debug`.
 import contextlib
 import gzip
 import json
+import subprocess
 import sys
 import tempfile
 from pathlib import Path
@@ -14,9 +15,7 @@ from pathlib import Path
 import requests
 
 from scheduler0_mock import Server
-from support.combined_prompts import combined_prompts, schedules, table_text
 from support.login import LOGIN
-from support.public_names import LISTERS, output
 from support.record_runs import record_runs
 from support.released_files import RELEASES, remove_repeats
 
@@ -115,25 +114,18 @@ def record_configured(program, target):
             call(server.url, "GET", "/scheduler/jobs")
             recording = requests.get(f"{server.url}/__admin/recording", timeout=60)
             (target / "recordings/restart.json").write_bytes(recording.content)
-            (target / "revision.txt").write_text(f"{recording.json()['revision']}\n")
 
 
 def main(name, checkout):
     target = RELEASES / name
     target.mkdir(parents=True, exist_ok=True)
     program = checkout / ".build/debug/scheduler0-mock"
-    (target / "version.txt").write_text(output(program, "--version"))
+    (target / "version.txt").write_text(subprocess.check_output([program, "--version"], text=True))
     record_data(program, target)
     (target / "seed.json").write_bytes((checkout / "Fixtures/seeds/quickstart.json").read_bytes())
     record_runs(checkout, target)
     record_configured(program, target)
-    (target / "prompts.tsv").write_text(table_text(schedules(program, combined_prompts())))
     remove_repeats(target)
-    for kind, lister in LISTERS.items():
-        listed = {line for file in RELEASES.glob(f"*/{kind}.txt") for line in file.read_text().splitlines()}
-        if added := lister(checkout) - listed:
-            with (target / f"{kind}.txt").open("a") as file:
-                file.writelines(f"{line}\n" for line in sorted(added))
 
 
 if __name__ == "__main__":

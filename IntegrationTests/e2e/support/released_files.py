@@ -1,4 +1,4 @@
-"""The files in Fixtures/releases. A recording or a table of prompts that several releases wrote is stored once."""
+"""The files in Fixtures/releases. A recording that several releases wrote is stored once."""
 
 import gzip
 import json
@@ -21,48 +21,12 @@ def version(release):
     return (release / "version.txt").read_text().strip()
 
 
-def revision(release):
-    """The revision of the release's recordings. The first ones had none, which counts as 0."""
-    return int((release / "revision.txt").read_text())
-
-
-def recording_releases():
-    """The releases that could write recordings, oldest first."""
-    releases = (file.parent for file in RELEASES.glob("*/revision.txt"))
-    return sorted(releases, key=lambda each: ([*map(int, version(each).split("."))], revision(each)))
-
-
-def repeats(release):
-    """The files of earlier releases that this one wrote too."""
-    listing = release / "repeats.txt"
-    return [RELEASES / line for line in listing.read_text().splitlines()] if listing.exists() else []
-
-
-def recordings(pattern="*"):
-    """Maps each stored recording to the releases that wrote it, oldest first and one for each revision."""
-    writers = {}
-    for release in recording_releases():
-        for file in sorted([*release.glob("recordings/*"), *repeats(release)]):
-            if file.match(f"recordings/{pattern}"):
-                writers.setdefault(file, {}).setdefault(revision(release), release)
-    assert writers, pattern
-    return {file: list(releases.values()) for file, releases in writers.items()}
-
-
-def as_written_by(release, file, folder):
-    """Returns the recording's path, or that of a copy in `folder` with the version and revision of this release."""
-    if release in file.parents and file.suffix == ".json":
-        return file
-    copy = folder / file.name.removesuffix(".gz")
-    recording = read_recording(file) | {"server": version(release), "revision": revision(release)}
-    copy.write_text(json.dumps(recording, ensure_ascii=False), encoding="utf-8")
-    return copy
+def recordings():
+    return sorted(RELEASES.glob("*/recordings/*"))
 
 
 def comparable(file):
-    """The file's content. A recording loses its version, its revision and what differs from run to run."""
-    if file.parent.name != "recordings":
-        return file.read_bytes()
+    """The recording without its version, its revision and what differs from run to run."""
     recording = read_recording(file)
     text = json.dumps({key: value for key, value in recording.items() if key not in ("server", "revision")})
     # Until its clock is set, a world's time is the wall time too.
@@ -72,14 +36,8 @@ def comparable(file):
 
 
 def remove_repeats(release):
-    """Replaces the release's files that repeat an earlier release's with lines in its repeats.txt."""
-    releases = recording_releases()
-    listed = set(repeats(release))
-    for file in [*release.glob("recordings/*"), *release.glob("prompts.tsv")]:
-        earlier = [each / file.relative_to(release) for each in releases[: releases.index(release)]]
-        content = comparable(file)
-        if same := next((each for each in earlier if each.exists() and comparable(each) == content), None):
-            listed.add(same)
+    """Deletes the release's recordings that another release has written too."""
+    others = {(file.name, comparable(file)) for file in recordings() if release not in file.parents}
+    for file in release.glob("recordings/*"):
+        if (file.name, comparable(file)) in others:
             file.unlink()
-    if listed:
-        (release / "repeats.txt").write_text("".join(f"{file.relative_to(RELEASES)}\n" for file in sorted(listed)))

@@ -9,7 +9,6 @@ from pathlib import Path
 
 from support.checkout import ROOT
 from support.client_packages import succeed
-from support.public_names import swift_import_flags
 
 # What SwiftPM generates for a package's test program on Linux.
 MAIN = """import Testing
@@ -48,6 +47,20 @@ def build_tests(folder: Path, sources: list[Path], module: str = "AppTests") -> 
     succeed(
         folder, "swiftc", "-swift-version", "6", "-enable-upcoming-feature", "MemberImportVisibility",
         "-parse-as-library", "-whole-module-optimization", "-use-ld=lld", "-lstdc++", "-module-name", module,
-        *swift_import_flags(ROOT), *sources, "Runner.swift", "@objects", "-o", program,
+        *swift_import_flags(), *sources, "Runner.swift", "@objects", "-o", program,
     )
     return program
+
+
+def swift_import_flags():
+    """What a Swift tool needs to import the modules of the debug build."""
+    build = ROOT / ".build"
+    maps = [
+        *(path for path in build.glob("debug/*.build/module.modulemap") if "-Swift.h" not in path.read_text()),
+        *build.glob("checkouts/*/Sources/**/module.modulemap"),
+        *ROOT.glob("Sources/*/module.modulemap"),
+    ]
+    flags = ["-I", build / "debug/Modules"]
+    for path in maps:
+        flags += ["-Xcc", f"-fmodule-map-file={path}", "-Xcc", f"-I{path.parent}"]
+    return flags

@@ -3,6 +3,12 @@ import HTTPSyntax
 import OpenAPIContract
 import WireJSON
 
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
 /// The differences between a response and an SDK's value that lose no information.
 extension JSON {
     /// Whether this is one of the ways in which languages write "no value".
@@ -32,7 +38,7 @@ extension JSON {
             if sent.utf8.elementsEqual(own.utf8) || (try? JSON.parse(sent)) == decoded { return true }
             // A model may encode what it has parsed in its own way.
             if let parsed = parsedString { return decoded.parsedString.map { $0 == parsed } ?? false }
-            if UUIDText.matches(sent.utf8) { return sent.lowercased() == own.lowercased() }
+            if UUID(uuidString: sent) != nil { return sent.lowercased() == own.lowercased() }
             if let url = Self.normalisedURL(sent) { return url == Self.normalisedURL(own) }
             guard let instant = Instant(text: sent, in: .utc) else { return false }
             return instant == Instant(printed: own)

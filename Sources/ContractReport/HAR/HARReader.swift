@@ -3,6 +3,12 @@ import HTTPSyntax
 import Scheduler0MockUserInput
 import WireJSON
 
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
 /// Reads the entries of a HAR file.
 ///
 /// An entry must have a method, a URL and a status of the right types. Everything else is optional, because tools
@@ -173,8 +179,9 @@ struct HARReader {
         switch encoding.json?.stringValue ?? "" {
         case "", "utf-8", "utf8": return .whole(Array(value.utf8))
         case "base64":
-            guard let bytes = Base64.decoded(value) else { throw text.fault("invalid base64") }
-            return .whole(bytes)
+            let lines = Data(value.utf8.filter { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") })
+            guard let bytes = Data(base64Encoded: lines) else { throw text.fault("invalid base64") }
+            return .whole(Array(bytes))
         case let other: return .unread(reason: "unsupported encoding \(other)")
         }
     }

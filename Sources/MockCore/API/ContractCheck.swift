@@ -1,20 +1,20 @@
-public import OpenAPIContract
+package import OpenAPIContract
 import WireJSON
 
 /// Validates a response against the OpenAPI document. It uses no state of the world, so it can run while the world
 /// handles its next request.
-public struct ContractCheck: Sendable {
+package struct ContractCheck: Sendable {
     private let document: OpenAPIDocument
     /// Whether a response with a contract violation is replaced by a 500.
     private let isStrict: Bool
 
-    public init(_ document: OpenAPIDocument, isStrict: Bool) {
+    package init(_ document: OpenAPIDocument, isStrict: Bool) {
         self.document = document
         self.isStrict = isStrict
     }
 
     /// Returns the response with its contract violations. Paths that the OpenAPI document lacks are not validated.
-    public func callAsFunction(_ response: HTTPResponse, to call: HTTPRequest, for known: Operation? = nil)
+    package func callAsFunction(_ response: HTTPResponse, to call: HTTPRequest, for known: Operation? = nil)
         -> HTTPResponse
     {
         // A streamed body is too large to validate.

@@ -1,7 +1,7 @@
-public import CivilTime
+package import CivilTime
 
 /// The result of handling a request: a response, or what the server must do before there is one.
-public enum HandlerResult: Sendable {
+package enum HandlerResult: Sendable {
     case response(HTTPResponse)
     /// The server must handle the request again whenever the world changes, until the wait times out.
     case wait(Wait)
@@ -12,18 +12,18 @@ public enum HandlerResult: Sendable {
 }
 
 /// A request that waits for the world to change.
-public struct Wait: Sendable {
+package struct Wait: Sendable {
     /// How long to wait at most, in real time.
-    public package(set) var bound: Span
+    package var bound: Span
     /// The interval after which the request is handled again even if nothing has changed.
-    public var retry: Span?
+    package var retry: Span?
     /// The response to send if the wait times out or the caller cannot wait.
-    public let meanwhile: HTTPResponse
+    package let meanwhile: HTTPResponse
 }
 
 /// A webhook that must be sent before its request has a response.
-public struct PendingWebhook: Sendable {
-    public let delivery: Delivery
+package struct PendingWebhook: Sendable {
+    package let delivery: Delivery
     /// Stores any effects of the webhook's result, and builds the response.
     var finish: @Sendable (Engine, WebhookResult) throws -> HTTPResponse
     /// How often the real server would repeat the webhook after a failure: see `World.retry`.
@@ -31,7 +31,7 @@ public struct PendingWebhook: Sendable {
 }
 
 /// The result of sending a `PendingWebhook`.
-public struct WebhookResult: Sendable {
+package struct WebhookResult: Sendable {
     package let succeeded: Bool
     /// The reason why the delivery failed.
     let reason: String
@@ -40,7 +40,7 @@ public struct WebhookResult: Sendable {
     /// The webhook's ID in the delivery log.
     let id: Int64
 
-    public init(succeeded: Bool, reason: String, took: Span, id: Int64) {
+    package init(succeeded: Bool, reason: String, took: Span, id: Int64) {
         self.succeeded = succeeded
         self.reason = reason
         self.took = took

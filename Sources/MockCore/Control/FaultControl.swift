@@ -42,7 +42,7 @@ package enum FaultControl {
         let world = request.world
         try world.mustNotAdvance()
         let active = request.engine.faults.active.map(\.name)
-        let kept = world.options.faults.filter { active.contains($0) || world.usesOldRule(.standingFaultsReturn) }
+        let kept = world.options.faults.filter(active.contains)
         try change(request, standing: kept) { _ in true }
         return ControlResponse.done
     }

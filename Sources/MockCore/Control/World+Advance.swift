@@ -1,8 +1,8 @@
-public import CivilTime
+package import CivilTime
 import WireJSON
 
 /// Tells the server what to do after one step of an advance.
-public enum AdvanceStep: Sendable {
+package enum AdvanceStep: Sendable {
     /// More events are due, so the server must step again.
     case more
     /// Webhooks are pending. The server must send them, pass their outcomes to `settle`, and then step again.
@@ -17,7 +17,7 @@ public enum AdvanceStep: Sendable {
 
 /// Implements `POST /__admin/clock/advance`.
 extension World {
-    public var isAdvancing: Bool { engine.advance != nil }
+    package var isAdvancing: Bool { engine.advance != nil }
 
     /// Starts an advance. If it throws, the clock has not moved and no job has run.
     func beginAdvance(_ body: ControlValues, isUndoable: Bool) throws {
@@ -112,7 +112,7 @@ extension World {
     private static let maxFailures = 8
 
     /// Runs up to `atMost` events of the current advance.
-    public func stepAdvance(atMost: Int = 20_000) -> AdvanceStep {
+    package func stepAdvance(atMost: Int = 20_000) -> AdvanceStep {
         guard let advance = engine.advance else { return .finished(ControlResponse.done) }
         let step: Engine.Step
         do {
@@ -140,7 +140,7 @@ extension World {
 
     /// Ends the current advance at the time that it has reached. Webhooks in flight are still settled when they
     /// complete.
-    public func endAdvance() -> HTTPResponse {
+    package func endAdvance() -> HTTPResponse {
         guard let advance = engine.advance else { return ControlResponse.done }
         if awaitedRunCount > 0 { stopWaitingForWorkers() }
         do { try engine.store.access { db in try engine.saveClock(db) } } catch { engine.failures.append("\(error)") }

@@ -20,7 +20,7 @@ extension FlaskAPScheduler {
         try input.rows(of: .flaskJobs, except: FlaskSeedJobs.isInAPIForm) { row, pointer in
             row["name"] = row["name"] ?? row["id"]
             if rowsWithDefaults.contains(pointer) {
-                for (name, value) in nestedTriggerDefaults where row[name] == nil {
+                for (name, value) in settings.jobDefaults.named where row[name] == nil {
                     row[name] = value
                 }
             }

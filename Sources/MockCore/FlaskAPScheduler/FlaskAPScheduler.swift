@@ -20,7 +20,6 @@ final class FlaskAPScheduler {
     /// The `user:password` that requests must send; empty for no authentication.
     var login = ""
     var settings = FlaskSettings()
-    var nestedTriggerDefaults = JSONObject()
     private(set) var state = State.running
     /// Whether the scheduler has ever been shut down. After that, the real one calls functions only for manual runs.
     private(set) var hasStopped = false
@@ -199,7 +198,7 @@ extension HTTPResponse {
     }
 
     /// The redirect that Flask returns for a path with doubled slashes. Observed: flask-apscheduler 2.
-    public static func flaskRedirect(to url: String) -> HTTPResponse {
+    package static func flaskRedirect(to url: String) -> HTTPResponse {
         page(
             308, "Redirecting...", headers: [("Location", url)],
             "You should be redirected automatically to the target URL: <a href=\"\(url)\">\(url)</a>. "

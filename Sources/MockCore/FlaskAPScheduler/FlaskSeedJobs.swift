@@ -23,7 +23,7 @@ struct FlaskSeedJobs {
     /// Returns the pointers of the rows that fit both forms. It warns of rows in the stored form that get no grace
     /// time, because they are never too late.
     func rowsThatGetDefaults(of table: StateTable) throws -> Set<String> {
-        let hasGraceTime = api.nestedTriggerDefaults.keys.contains("misfireGraceTime")
+        let hasGraceTime = api.settings.jobDefaults.named.keys.contains("misfireGraceTime")
         var withDefaults: Set<String> = []
         var unlimited: [String] = []
         try eachRow(of: table) { row, pointer in

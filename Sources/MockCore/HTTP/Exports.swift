@@ -1,4 +1,4 @@
 // Requests and responses have `Headers`.
 @_exported public import HTTPSyntax
-// `Delivery`, `WebhookFault` and `FaultCondition` are part of this module's public interface.
+// The server works with the engine's `Delivery` and its faults.
 @_exported public import MockEngine

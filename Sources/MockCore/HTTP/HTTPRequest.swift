@@ -1,23 +1,21 @@
 package import WireJSON
 
 /// A parsed HTTP request. Its path does not include the world's prefix.
-public struct HTTPRequest: Sendable {
-    public var method: String
+package struct HTTPRequest: Sendable {
+    package var method: String
     /// The path as sent, still percent-encoded, for example `/api/v1/jobs/1`.
-    public var path: String
+    package var path: String
     /// The decoded query parameters, in the order sent.
-    public var query: [(name: String, value: String)]
+    package var query: [(name: String, value: String)]
     package var headers: Headers
-    public var body: [UInt8]
+    package var body: [UInt8]
     /// The file that holds the body if it is too long for memory. In that case `body` is empty.
-    public var file: BodyFile?
+    package var file: BodyFile?
     /// The request target as sent, with the world's prefix and the query.
     package var target = ""
     /// The method as the client sent it. For a HEAD request this is HEAD, while `method` is GET.
     package let sentMethod: String
     package var usesTLS = false
-    /// In the replay of an older release's recording, the body of the response that this request got then.
-    package var recordedResponse: [UInt8]?
 
     package init(
         method: String, path: String, query: [(name: String, value: String)] = [],
@@ -39,12 +37,12 @@ public struct HTTPRequest: Sendable {
     }
 
     /// Returns the first header with this name, ignoring case, or nil if it is absent or empty.
-    public func header(_ name: String) -> String? {
+    package func header(_ name: String) -> String? {
         headers[name].flatMap { $0.isEmpty ? nil : $0 }
     }
 
     /// The first query parameter `name`; an empty value counts as missing. Read in source: server-behaviour 4.1.
-    public func query(_ name: String) -> String? {
+    package func query(_ name: String) -> String? {
         for item in query where item.name == name { return item.value.isEmpty ? nil : item.value }
         return nil
     }

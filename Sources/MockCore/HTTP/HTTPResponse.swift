@@ -1,5 +1,5 @@
 public import CivilTime
-public import OpenAPIContract
+package import OpenAPIContract
 public import WireJSON
 
 /// An HTTP response that has not yet been written to a socket.
@@ -37,10 +37,10 @@ public struct HTTPResponse: Sendable {
     /// The request's operation, once routing has found it.
     var operation: OpenAPIContract.Operation?
     /// The response's contract violations.
-    public var violations: [Violation] = []
+    package var violations: [Violation] = []
     /// The ways in which the real server would have handled the request differently.
-    public var differences: [Difference] = []
-    public var notes = Notes()
+    package var differences: [Difference] = []
+    package var notes = Notes()
 
     public init(status: Int, headers: [(name: String, value: String)] = [], body: Body) {
         self.status = status
@@ -61,15 +61,15 @@ public struct HTTPResponse: Sendable {
 }
 
 /// Details of a response for the server's own use, such as in the request log.
-public struct Notes: Sendable {
+package struct Notes: Sendable {
     /// When the response was produced, on the world's clock.
-    public internal(set) var at = Instant.epoch
+    package internal(set) var at = Instant.epoch
     /// The names of the faults that affected the response, separated by commas.
-    public internal(set) var fault: String?
+    package internal(set) var fault: String?
     /// Whether to skip validation, because a quirk, a fault or a script may violate the contract on purpose.
     package var isBeyondTheDocument = false
     /// One line of advice on what a rejected request probably meant.
-    public internal(set) var hint: String?
+    package internal(set) var hint: String?
     /// Whether the response looks like a server error, although the client has sent an invalid job. `hint` says why.
     package internal(set) var rejectsJob = false
     /// The request's prompt, if the mock has answered it although the real server's classifier may refuse it.
@@ -77,7 +77,7 @@ public struct Notes: Sendable {
     /// The IDs of the jobs that have already been created when `POST /jobs` responds.
     var createdJobs: [Int64] = []
 
-    public init(at: Instant = .epoch, hint: String? = nil) {
+    package init(at: Instant = .epoch, hint: String? = nil) {
         self.at = at
         self.hint = hint
     }
@@ -85,7 +85,7 @@ public struct Notes: Sendable {
 
 extension HTTPResponse {
     /// The request's operationId, or nil if the OpenAPI document has no such operation.
-    public var operationID: String? { operation?.id }
+    package var operationID: String? { operation?.id }
 
     /// Wraps `data` in the envelope, which has exactly `data` and `success`, in this order.
     /// Read in source: server-behaviour 0.1.
@@ -113,7 +113,7 @@ extension HTTPResponse {
     }
 
     /// Go's page for an unknown path. Read in source: server-behaviour 2.8.
-    public static let pageNotFound = HTTPResponse(
+    package static let pageNotFound = HTTPResponse(
         status: 404,
         headers: [("Content-Type", "text/plain; charset=utf-8"), ("X-Content-Type-Options", "nosniff")],
         body: .text("404 page not found\n"))

@@ -9,7 +9,7 @@
 #endif
 
 /// The body of a request: in memory or, when it is too long for that, in a file.
-public enum LongBody: Sendable {
+package enum LongBody: Sendable {
     case bytes([UInt8])
     case file(BodyFile)
 
@@ -22,20 +22,20 @@ public enum LongBody: Sendable {
 }
 
 /// An unlinked temporary file, which disappears when this object is released.
-public final class BodyFile: Sendable {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package final class BodyFile: Sendable {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
 
         init() { description = String(cString: strerror(errno)) }
     }
 
-    public typealias Work = @Sendable () -> Void
+    package typealias Work = @Sendable () -> Void
 
     private let descriptor: CInt
     private let aside: @Sendable (@escaping Work) -> Void
 
     /// - Parameter aside: Runs work in the background. Closing a file of 500 MB takes a third of a second.
-    public init(aside: @escaping @Sendable (@escaping Work) -> Void) throws(Failure) {
+    package init(aside: @escaping @Sendable (@escaping Work) -> Void) throws(Failure) {
         self.aside = aside
         var path = Array("\(FileManager.default.temporaryDirectory.path)/scheduler0-mock-XXXXXX".utf8CString)
         descriptor = mkstemp(&path)
@@ -45,7 +45,7 @@ public final class BodyFile: Sendable {
 
     deinit { aside { [descriptor] in close(descriptor) } }
 
-    public func append(_ bytes: [UInt8]) throws(Failure) {
+    package func append(_ bytes: [UInt8]) throws(Failure) {
         var written = 0
         while written < bytes.count {
             let count = bytes.withUnsafeBytes { all in

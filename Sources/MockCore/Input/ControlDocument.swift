@@ -1,19 +1,19 @@
-public import OpenAPIContract
+package import OpenAPIContract
 import Scheduler0MockUserInput
 package import WireJSON
 
 /// The control API's OpenAPI document, `Control/control.json`, which defines its routes, parameters and bodies.
 /// Requests are validated against it before they reach a handler.
-public struct ControlDocument: Sendable {
+package struct ControlDocument: Sendable {
     /// The exact contents of `control.json`.
-    public var bytes: [UInt8] { Embedded.control }
-    public let contract: OpenAPIDocument
+    package var bytes: [UInt8] { Embedded.control }
+    package let contract: OpenAPIDocument
     private let reader: ValueReader
 
     private static let embedded = Result { try ControlDocument() }
 
     /// The document compiled into this binary, read when it is first needed.
-    public static var builtIn: ControlDocument {
+    package static var builtIn: ControlDocument {
         get throws(ControlError) { do { return try embedded.get() } catch { throw .ours(error) } }
     }
 
@@ -24,7 +24,7 @@ public struct ControlDocument: Sendable {
     }
 
     /// Finds the operation and validates its parameters and body. `call.path` is the part after `/__admin`.
-    public func read(_ call: HTTPRequest) throws(ControlError) -> ControlCall {
+    package func read(_ call: HTTPRequest) throws(ControlError) -> ControlCall {
         switch contract.match(method: call.method, path: call.path, form: .withoutServerPrefix) {
         case .unknownPath: throw unknownPath(call)
         case .methodNotAllowed(let allowed):
@@ -114,13 +114,13 @@ public struct ControlDocument: Sendable {
 }
 
 /// A control request that has been validated against the control API's OpenAPI document.
-public struct ControlCall: Sendable {
-    public let operation: OpenAPIContract.Operation
+package struct ControlCall: Sendable {
+    package let operation: OpenAPIContract.Operation
     /// The path and query parameters, with defaults for those that were omitted.
-    public let parameters: ControlValues
-    public let body: ControlValues
+    package let parameters: ControlValues
+    package let body: ControlValues
     /// The unparsed body, for operations whose body may be too large for memory (`x-long-body`).
-    public let rawBody: LongBody
+    package let rawBody: LongBody
     /// The request's `Host`. A call from inside the process has none.
     package var host: String?
 }

@@ -1,4 +1,4 @@
-public import WireJSON
+package import WireJSON
 
 /// An error response of the control API. `error` says what is wrong, and `hint` says what to do.
 public struct ControlError: Error, Hashable, Sendable {
@@ -42,7 +42,7 @@ public struct ControlError: Error, Hashable, Sendable {
     }
 
     /// Wraps an internal error of the mock as a 500.
-    public static func ours(_ error: any Error) -> ControlError {
+    package static func ours(_ error: any Error) -> ControlError {
         ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
     }
 
@@ -58,12 +58,12 @@ public struct ControlError: Error, Hashable, Sendable {
 }
 
 /// Responses of the control API are bare JSON, without the envelope of the API under test.
-public enum ControlResponse {
+package enum ControlResponse {
     static let headers: Headers = [("Content-Type", "application/json")]
 
-    public static func json(_ json: JSON, status: Int = 200) -> HTTPResponse {
+    package static func json(_ json: JSON, status: Int = 200) -> HTTPResponse {
         HTTPResponse(status: status, headers: headers, body: .json(json))
     }
 
-    public static let done = HTTPResponse(status: 204, headers: [], body: .empty)
+    package static let done = HTTPResponse(status: 204, headers: [], body: .empty)
 }

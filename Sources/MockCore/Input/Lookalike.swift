@@ -1,9 +1,9 @@
-public import OpenAPIContract
+package import OpenAPIContract
 
 extension OpenAPIDocument {
     /// Describes the operations that a request to an unknown path resembles, nearest first. Each description says how
     /// the request differs, as in `GET /jobs/{id}: "job" should be "jobs"`.
-    public func lookalikes(method: String, path: String) -> [String] {
+    package func lookalikes(method: String, path: String) -> [String] {
         let prefix = serverPrefixes.first { path.hasPrefix("\($0)/") } ?? ""
         return Lookalike.find(method: method, path: String(path.dropFirst(prefix.count)), among: operations).map {
             found in

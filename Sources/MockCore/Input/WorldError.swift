@@ -1,12 +1,12 @@
 import WireJSON
 
 /// An error in creating or restoring a world. Its description is one line for the user.
-public enum WorldError: Error, Hashable, CustomStringConvertible {
+package enum WorldError: Error, Hashable, CustomStringConvertible {
     case noHandler(operation: String)
     case database(path: String, reason: String)
     case seed(file: String, pointer: String, reason: String)
 
-    public var description: String {
+    package var description: String {
         switch self {
         case .noHandler(let operation): "the OpenAPI operation \(operation) has no handler"
         case .database(let path, let reason): "cannot open the database \(path): \(reason)"

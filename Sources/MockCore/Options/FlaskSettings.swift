@@ -92,12 +92,6 @@ extension FlaskJobDefaults {
 }
 
 extension WorldOptions {
-    /// The job defaults for a seed's job whose trigger is an object.
-    var nestedTriggerDefaults: JSONObject {
-        let defaults = flask.jobDefaults
-        if defaults.named.isEmpty || usesOldRule(.nestedTriggersIgnoreJobDefaults) { return [:] }
-        return usesOldRule(.nestedTriggersGetAllJobDefaults) ? defaults.json.objectValue ?? [:] : defaults.named
-    }
 
     /// The prefix that a world will have once it has loaded its seed.
     package var initialFlaskPrefix: String {

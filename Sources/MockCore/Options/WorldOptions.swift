@@ -83,8 +83,6 @@ public struct WorldOptions: Sendable {
     public var baseURL = "http://127.0.0.1:7070"
     /// The folder that `/cluster/backup` writes to.
     public var backupDirectory = "backups"
-    /// The revision of the recording that this world replays, or nil for a live world. See `OldRule`.
-    package var replayedRevision: Int?
     /// The settings that are merged with a seed's own when it is loaded.
     var layers = SettingsLayers()
 

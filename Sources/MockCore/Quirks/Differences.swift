@@ -1,15 +1,15 @@
 import WireJSON
 
 /// A case in which the real server would have handled a request or a run differently.
-public struct Difference: Hashable, Sendable {
+package struct Difference: Hashable, Sendable {
     /// The name in the list of differences, such as `cron-seconds-first`.
-    public let name: String
+    package let name: String
     /// A JSON pointer to the cause in the request. It is empty if the cause is the whole request.
-    public let pointer: String
+    package let pointer: String
     /// What the real server would have done.
-    public let sentence: String
+    package let sentence: String
     /// How to write the request so that the mock and the real server behave alike.
-    public let instead: String
+    package let instead: String
 
     /// The name of the only difference that is not a quirk: a route of level 1.2 was called at level 1.0.
     static let apiLevel = "api-level"
@@ -20,7 +20,7 @@ public struct Difference: Hashable, Sendable {
 }
 
 /// Collects and counts a world's differences. A rule notes a possible one, and this class decides whether to report it.
-public final class Differences {
+package final class Differences {
     /// Decides from the mock's final status whether a noted difference is reported.
     enum Condition: Hashable {
         /// The real server returns this status, so the difference is reported if the mock returns another.
@@ -42,14 +42,14 @@ public final class Differences {
     }
 
     /// The first difference with a name and an advice, and the number of times that they were reported.
-    public struct Entry: Sendable {
-        public fileprivate(set) var difference: Difference
-        public var count: Int
+    package struct Entry: Sendable {
+        package fileprivate(set) var difference: Difference
+        package var count: Int
         /// The request log's ID of the first request that caused it, or nil if no request did.
         var request: Int64?
     }
 
-    public var entries: [Entry] { counted.filter { $0.count > 0 } }
+    package var entries: [Entry] { counted.filter { $0.count > 0 } }
     /// All entries, including those whose count was withdrawn to zero.
     private var counted: [Entry] = [] { didSet { hasNews = true } }
     private var indexOutsideRequests: [String: Int] = [:]
@@ -182,7 +182,7 @@ public final class Differences {
     // MARK: Reading
 
     /// Returns the changes in the counts since the last call, which the server sums over all worlds.
-    public func takeNews() -> [Entry] {
+    package func takeNews() -> [Entry] {
         guard hasNews else { return [] }
         hasNews = false
         var news: [Entry] = []

@@ -1,20 +1,20 @@
 /// Describes a quirk. `docs/differences.md` and `scheduler0-mock differences` are generated from this.
-public struct QuirkFacts: Sendable {
+package struct QuirkFacts: Sendable {
     /// Rows of server-behaviour 13.2; empty for quirks that are described elsewhere.
-    public let rows: [Int]
+    package let rows: [Int]
     /// The behaviour that the API documentation states or implies.
-    public let documents: String
+    package let documents: String
     /// The behaviour of the real server.
-    public let server: String
+    package let server: String
     /// How to write a client that works with both.
-    public let instead: String
+    package let instead: String
     /// Whether the mock reports a difference when the quirk would have changed an outcome.
-    public let isReported: Bool
+    package let isReported: Bool
     /// How the behaviour is known.
     package let evidence: QuirkEvidence
 
     /// The year of the oldest version known to have the quirk.
-    public var since: String { evidence.oldestVersion }
+    package var since: String { evidence.oldestVersion }
 
     fileprivate init(
         _ rows: [Int], _ documents: String, server: String, instead: String, isReported: Bool = true,
@@ -30,7 +30,7 @@ public struct QuirkFacts: Sendable {
 }
 
 extension Quirk {
-    public var facts: QuirkFacts {
+    package var facts: QuirkFacts {
         switch self {
         case .cronSecondsFirst:
             QuirkFacts(

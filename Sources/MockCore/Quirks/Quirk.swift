@@ -3,7 +3,7 @@ import Cron
 /// One way in which the real server departs from the API documentation. `Quirk+Facts.swift` describes each.
 ///
 /// Code checks for a single quirk, never for the profile, so that each quirk can be switched, read and tested alone.
-public enum Quirk: Int, CaseIterable, Sendable {
+package enum Quirk: Int, CaseIterable, Sendable {
     // Scheduling, retries and quotas
     case cronSecondsFirst
     case firstRunAtOnce
@@ -165,13 +165,13 @@ public enum Quirk: Int, CaseIterable, Sendable {
     static let all = Set(allCases.filter { !$0.isRefuted })
 
     /// The name in options, headers and lists, such as `cron-seconds-first`.
-    public var name: String { Self.names[rawValue] }
+    package var name: String { Self.names[rawValue] }
 
     private static let names = allCases.map { quirk in
         "\(quirk)".reduce(into: "") { $0 += $1.isUppercase ? "-\($1.lowercased())" : "\($1)" }
     }
 
-    public init?(name: String) {
+    package init?(name: String) {
         guard let quirk = Self.allCases.first(where: { $0.name == name }) else { return nil }
         self = quirk
     }
@@ -198,7 +198,7 @@ extension Set<Quirk> {
 extension WorldOptions {
     /// The profile's quirks, adjusted by those that were switched on or off individually.
     var chosenQuirks: Set<Quirk> {
-        quirks.reduce(into: profile == .server ? knownQuirks : []) { chosen, choice in
+        quirks.reduce(into: profile == .server ? Quirk.all : []) { chosen, choice in
             guard let quirk = Quirk(name: choice.key) else { return }
             if choice.value { chosen.insert(quirk) } else { chosen.remove(quirk) }
         }

@@ -111,7 +111,7 @@ extension Scheduler0 {
             operation: route.operation, parameters: ["id": "\(job.id)"], caller: .operator,
             account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
             db: db, api: self, body: .success(.object(body)),
-            isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults))
+            isSubjectToFaults: false)
         _ = try route.handler(request)
     }
 

@@ -1,11 +1,11 @@
 import CivilTime
-public import WireJSON
+package import WireJSON
 
 /// An entry of the fault catalogue, which defines what a fault does. `Faults` decides when it applies.
 ///
 /// The control API's catalogue, `scheduler0-mock faults` and `docs/faults.md` are generated from these entries.
-public struct FaultEntry: Sendable {
-    public enum Kind: String, CaseIterable, Sendable {
+package struct FaultEntry: Sendable {
+    package enum Kind: String, CaseIterable, Sendable {
         case answer = "An answer"
         case wire = "The wire"
         case cluster = "The cluster"
@@ -16,19 +16,19 @@ public struct FaultEntry: Sendable {
         case webhook = "Webhooks"
     }
 
-    public let name: String
-    public let kind: Kind
+    package let name: String
+    package let kind: Kind
     /// The parameters and their defaults, with null for no default.
     /// Their types are in the schema `FaultSetting` of `control.json`.
-    public let parameters: JSONObject
+    package let parameters: JSONObject
     /// The parameters that the catalogue's lists show. Usually they are the defaults.
     package let example: JSONObject
     /// The default of `for`, which is the fault's duration on the world's clock.
     let lasts: Span?
     /// A description of what a client sees under this fault.
-    public let sees: String
+    package let sees: String
     /// A description of when the real server behaves like this, or nil if no such case is known.
-    public let there: String?
+    package let there: String?
     let effect: @Sendable (ControlValues) -> any FaultEffect
 
     init(
@@ -47,7 +47,7 @@ public struct FaultEntry: Sendable {
     }
 
     /// The conditions that this fault's `where` filter may use.
-    public var conditions: [FaultCondition] { type(of: defaultEffect).conditions }
+    package var conditions: [FaultCondition] { type(of: defaultEffect).conditions }
 
     var defaultEffect: any FaultEffect { effect(ControlValues(.object(parameters))) }
 
@@ -61,7 +61,7 @@ public struct FaultEntry: Sendable {
         }
     }
 
-    public static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
+    package static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
 
     /// The URL to which the fault `follower` redirects unless it is given a leader.
     package static let defaultLeader = "http://127.0.0.1:7080"

@@ -1,4 +1,4 @@
-public import CivilTime
+package import CivilTime
 import WireJSON
 
 /// Built-in receivers for webhooks: `ANY /__sink/<name>` keeps what arrives, `/__admin/sinks/<name>` shows it.
@@ -131,12 +131,12 @@ struct Sinks {
 }
 
 /// A sink's response and its delay.
-public struct SinkResponse: Sendable {
-    public let response: HTTPResponse
+package struct SinkResponse: Sendable {
+    package let response: HTTPResponse
     /// How long the response is held back.
-    public let delay: Span
+    package let delay: Span
     /// Whether the server really waits for the delay. It does not if the clock is frozen.
-    public let takesRealTime: Bool
+    package let takesRealTime: Bool
 
     /// Tells a sender that has come over HTTP, as after a redirect, of a timeout that a frozen clock has skipped.
     package static let timeoutHeader = "X-Mock-Timed-Out"
@@ -145,7 +145,7 @@ public struct SinkResponse: Sendable {
 
 extension World {
     /// Handles a request to `/__sink/<name>`.
-    public func receive(sink name: String, call: HTTPRequest, wall: Instant) -> SinkResponse {
+    package func receive(sink name: String, call: HTTPRequest, wall: Instant) -> SinkResponse {
         engine.clock.observe(wall)
         do {
             try loadAwaitedSeed()

@@ -1,10 +1,10 @@
-public import CivilTime
+package import CivilTime
 import Scheduler0MockUserInput
 import WireJSON
 
 /// Loads the body of `PUT /__admin/state` into a temporary world. The target world keeps serving requests meanwhile,
 /// and then takes over the temporary world's contents.
-public struct StateLoad: Sendable {
+package struct StateLoad: Sendable {
     fileprivate let body: LongBody
     fileprivate let options: WorldOptions
     fileprivate let document: APIDocument
@@ -12,7 +12,7 @@ public struct StateLoad: Sendable {
     fileprivate let isInFile: Bool
 
     /// Reads the state document. This can be slow, but does not use the target world and so can run outside its actor.
-    public func read() throws(ControlError) -> LoadedState {
+    package func read() throws(ControlError) -> LoadedState {
         do {
             // A world on disk loads the state on disk too. For an empty path, SQLite creates a temporary file.
             let world = try World(
@@ -51,13 +51,13 @@ public struct StateLoad: Sendable {
 }
 
 /// A loaded state. It can cross threads safely because nothing else refers to its temporary world.
-public struct LoadedState: Sendable {
+package struct LoadedState: Sendable {
     fileprivate nonisolated(unsafe) let world: World
 }
 
 extension World {
     /// Prepares to load a state document. Call `read` on the result, and pass what that returns to `take`.
-    public func load(_ body: LongBody, wall: Instant) throws(ControlError) -> StateLoad {
+    package func load(_ body: LongBody, wall: Instant) throws(ControlError) -> StateLoad {
         try load(body, overrides: nil, wall: wall)
     }
 
@@ -71,7 +71,7 @@ extension World {
     }
 
     /// Replaces the world's contents with a loaded state.
-    public func take(_ state: LoadedState, wall: Instant) throws(ControlError) -> HTTPResponse {
+    package func take(_ state: LoadedState, wall: Instant) throws(ControlError) -> HTTPResponse {
         try take(state, mutingJobs: false, wall: wall)
     }
 

@@ -25,20 +25,19 @@ extension EarlyWebhook.RunID {
 extension World {
     package func earlyWebhook(before response: HTTPResponse) throws -> EarlyWebhook? {
         guard engine.faults.current(EarlyWebhookFault.self, at: engine.clock.now) != nil else { return nil }
-        let isOld = options.usesOldRule(.earlyWebhooksLeaveNoTrace)
         lazy var withinQuota = Result { [engine] in
             try engine.upcoming(until: engine.clock.now + DueWebhook.dueWithin, each: 20)
         }
         for var delivery in try dueWebhooks(after: response) {
             // A run that has begun is already counted against the quota, and has its place in the delivery log.
             let hasBegun = try hasRunBegun(of: delivery)
-            guard try hasBegun || isOld || withinQuota.get().contains(where: { [$0.job] == delivery.cause.jobs }),
+            guard try hasBegun || withinQuota.get().contains(where: { [$0.job] == delivery.cause.jobs }),
                 let triggered = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
             else { continue }
             delivery.cause.faults.append(triggered.name)
             // This stores the fault's count.
             engine.catchUp()
-            return EarlyWebhook(delivery: delivery, isLoggedWithRun: hasBegun || isOld || triggered.effect.isInjected)
+            return EarlyWebhook(delivery: delivery, isLoggedWithRun: hasBegun || triggered.effect.isInjected)
         }
         return nil
     }

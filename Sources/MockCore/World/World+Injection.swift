@@ -48,7 +48,7 @@ extension World {
     /// Switches on extra quirks without storing them. A quirk that the user has switched off stays off.
     package func injectQuirks(_ quirks: Set<Quirk>) {
         let options = scheduler0.options
-        let allowed = quirks.intersection(options.knownQuirks).filter { options.quirks[$0.name] != false }
+        let allowed = quirks.intersection(Quirk.all).filter { options.quirks[$0.name] != false }
         let wanted = options.chosenQuirks.union(allowed)
         guard wanted != shared.quirks else { return }
         shared.quirks = wanted
@@ -58,7 +58,7 @@ extension World {
     /// The names of the quirks that the variant `real-server` does not change.
     package var fixedQuirks: [String] {
         let options = scheduler0.options
-        let free = options.knownQuirks.subtracting(options.chosenQuirks)
+        let free = Quirk.all.subtracting(options.chosenQuirks)
         let fixed = Quirk.allCases.filter { !$0.isSwept || !free.contains($0) || options.quirks[$0.name] == false }
         return fixed.map(\.name)
     }

@@ -1,10 +1,10 @@
-public import CivilTime
+package import CivilTime
 package import OpenAPIContract
 import WireJSON
 
 extension World {
     /// Handles one request to any of the mocked APIs, chosen by its path.
-    public func handle(_ call: HTTPRequest, wall: Instant) -> HandlerResult { handle(APIRequest(call), wall: wall) }
+    package func handle(_ call: HTTPRequest, wall: Instant) -> HandlerResult { handle(APIRequest(call), wall: wall) }
 
     package func handle(_ request: APIRequest, wall: Instant) -> HandlerResult {
         tick(wall: wall)
@@ -13,7 +13,7 @@ extension World {
     }
 
     /// The response to a request whose wait has timed out.
-    public func giveUp(_ call: HTTPRequest, after wait: Wait, wall: Instant) -> HTTPResponse {
+    package func giveUp(_ call: HTTPRequest, after wait: Wait, wall: Instant) -> HTTPResponse {
         engine.clock.observe(wall)
         var meanwhile = wait.meanwhile
         let request = APIRequest(call)
@@ -50,9 +50,7 @@ extension World {
         let api = apis.first { $0.name == request.api } ?? scheduler0
         // A web page never sees the response to its CORS preflight. A fault that hit the preflight would hide the
         // failure that the test is about, so preflights are spared.
-        let isSpared =
-            request.call.headers.isPreflight(method: request.call.method)
-            && !options.usesOldRule(.faultsApplyToPreflights)
+        let isSpared = request.call.headers.isPreflight(method: request.call.method)
         func example(status: Int) -> JSON? {
             request.operation.flatMap { APIDocument.example(of: $0, status: status, in: scheduler0) }
         }

@@ -58,11 +58,10 @@ extension World {
         return (executors ?? []).filter { $0.type == .webhookURL }
     }
 
-    package func usesOldRule(_ rule: OldRule) -> Bool { options.usesOldRule(rule) }
 
     /// Records the `Host` that a client used to reach this world. It survives a reset.
     package func noteAddress(host: String?) {
-        if let host, !options.usesOldRule(.sinksHaveOneAddress) { engine.addresses.add(host: host) }
+        if let host { engine.addresses.add(host: host) }
     }
 
     /// This world's URL for a client that sends this `Host`.

@@ -1,13 +1,13 @@
-public import CivilTime
+package import CivilTime
 import WireJSON
 
 /// An engine with its own database and clock, and the mocked APIs that use it. A world is synchronous and
 /// deterministic: the same requests at the same instants get the same responses, byte for byte.
 ///
 /// It is not `Sendable`, because it stays inside one actor, which passes it one request at a time.
-public final class World {
-    public internal(set) var options: WorldOptions
-    public let document: APIDocument
+package final class World {
+    package internal(set) var options: WorldOptions
+    package let document: APIDocument
     let engine: Engine
     let shared: SharedState
     let scheduler0: Scheduler0
@@ -42,10 +42,10 @@ public final class World {
     }
 
     /// Builds the empty database and table descriptions ahead of time, so that the first world opens faster.
-    public static func prepareTables() { _ = (blank, StateTable.scheduler0, FlaskAPScheduler.stateTables) }
+    package static func prepareTables() { _ = (blank, StateTable.scheduler0, FlaskAPScheduler.stateTables) }
 
     /// Opens the database at `databasePath`, or one in memory if that is nil. A new database gets the seed.
-    public convenience init(
+    package convenience init(
         options: WorldOptions, databasePath: String? = nil, document: APIDocument, wall: Instant
     ) throws {
         try self.init(unopened: options, databasePath: databasePath, document: document, wall: wall)
@@ -82,7 +82,7 @@ public final class World {
     func noteSeeded() { changesWhenSeeded = engine.store.totalChanges }
 
     /// Whether the world holds so much data that a request may be slow.
-    public var isLarge: Bool { engine.store.isLarge }
+    package var isLarge: Bool { engine.store.isLarge }
 
     /// Marks the contents as no longer the seed's, so that setting the clock does not load the seed again.
     func noteTouched() { changesWhenSeeded = nil }
@@ -106,22 +106,22 @@ public final class World {
     }
 
     /// The time on the world's clock, given the wall-clock time.
-    public func now(wall: Instant) -> Instant {
+    package func now(wall: Instant) -> Instant {
         engine.clock.observe(wall)
         return engine.clock.latest
     }
 
     /// This world's URL, such as `http://127.0.0.1:7070/worlds/a`. It is final only once the server listens.
-    public var baseURL: String {
+    package var baseURL: String {
         get { engine.baseURL }
         set { engine.baseURL = newValue }
     }
 
     /// Returns the differences from the real server whose counts have changed since the last call.
-    public func takeDifferences() -> [Differences.Entry] { shared.differences.takeNews() }
+    package func takeDifferences() -> [Differences.Entry] { shared.differences.takeNews() }
 
     /// Links differences to the request that caused them, by its ID in the request log.
-    public func note(request id: Int64, of differences: [Difference]) {
+    package func note(request id: Int64, of differences: [Difference]) {
         shared.differences.note(request: id, of: differences)
     }
 
@@ -134,7 +134,7 @@ public final class World {
     package func takeDroppedJobs() -> [String] { exchange(&shared.droppedJobs, with: []) }
 
     /// Returns the hints for the server's log that were added since the last call.
-    public func takeHints() -> [String] {
+    package func takeHints() -> [String] {
         defer { shared.hints = [] }
         return shared.hints
     }
@@ -143,7 +143,7 @@ public final class World {
     package var seededJobWarnings: [String] { shared.seededJobWarnings }
 
     /// Internal errors, such as a failed SQL statement. The server logs and removes them.
-    public var failures: [String] {
+    package var failures: [String] {
         get { engine.failures }
         set { engine.failures = newValue }
     }
@@ -151,20 +151,20 @@ public final class World {
     package func takeFailures() -> [String] { exchange(&engine.failures, with: []) }
 
     /// The wall-clock time at which to call `tick`, or nil if nothing will fall due by itself.
-    public var nextWakeUp: Instant? { engine.nextWakeUp }
+    package var nextWakeUp: Instant? { engine.nextWakeUp }
 
     /// Runs everything that has fallen due. Call it at `nextWakeUp`, and then call `takeDeliveries`.
-    public func tick(wall: Instant) {
+    package func tick(wall: Instant) {
         engine.clock.observe(wall)
         do { try loadAwaitedSeed() } catch { engine.failures.append("\(error)") }
         engine.catchUp()
     }
 
     /// Returns the deliveries created since the last call. The caller must pass the outcome of each to `settle`.
-    public func takeDeliveries() -> [Delivery] { engine.deliveries.takeOutbox() }
+    package func takeDeliveries() -> [Delivery] { engine.deliveries.takeOutbox() }
 
     /// Copies a webhook for resending, with the current time and the faults that apply now.
-    public func again(_ delivery: Delivery) -> Delivery { again(delivery, at: engine.clock.latest) }
+    package func again(_ delivery: Delivery) -> Delivery { again(delivery, at: engine.clock.latest) }
 
     func again(_ delivery: Delivery, at time: Instant) -> Delivery {
         var copy = delivery
@@ -175,13 +175,13 @@ public final class World {
         return engine.withFaults(copy)
     }
 
-    public func settle(_ id: Delivery.ID, succeeded: Bool, wall: Instant) {
+    package func settle(_ id: Delivery.ID, succeeded: Bool, wall: Instant) {
         engine.clock.observe(wall)
         engine.settle(id, succeeded ? .success : .failure)
     }
 
     /// Returns the response to a request that was waiting for this webhook's result.
-    public func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> HTTPResponse {
+    package func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> HTTPResponse {
         engine.clock.observe(wall)
         do { return try webhook.finish(engine, result) } catch { return response(toInternalError: error) }
     }
@@ -193,7 +193,7 @@ public final class World {
     }
 
     /// Whether the world still waits for this delivery's outcome. After a reset it no longer does.
-    public func awaits(_ id: Delivery.ID) -> Bool { engine.deliveries.awaits(id) }
+    package func awaits(_ id: Delivery.ID) -> Bool { engine.deliveries.awaits(id) }
 
     package var lastWebhookID: Delivery.ID { engine.deliveries.lastID }
 
@@ -203,5 +203,5 @@ public final class World {
     package var isClockFrozen: Bool { engine.clock.isFrozen }
 
     /// Whether the clock stands still until deliveries have completed.
-    public var standsForDeliveries: Bool { engine.clock.isFrozen && engine.deliveries.awaitsOutcomes }
+    package var standsForDeliveries: Bool { engine.clock.isFrozen && engine.deliveries.awaitsOutcomes }
 }

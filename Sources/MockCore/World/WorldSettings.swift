@@ -80,9 +80,8 @@ extension World {
     func use(_ options: WorldOptions) {
         shared.quirks = options.chosenQuirks
         scheduler0.use(options)
-        shared.differences.switches = options.quirkSwitches
+        shared.differences.switches = options.quirks
         (flask.zone, flask.login, flask.settings) = (options.flaskTimezone, options.flaskAuth, options.flask)
-        flask.nestedTriggerDefaults = options.nestedTriggerDefaults
     }
 
     /// Applies the world's options, overridden by the stored settings.

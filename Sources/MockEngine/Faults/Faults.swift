@@ -9,7 +9,7 @@ package protocol FaultEffect: Sendable {
 }
 
 /// A field of a fault's `where` filter.
-public enum FaultCondition: String, CaseIterable, Sendable {
+package enum FaultCondition: String, CaseIterable, Sendable {
     case method, path, operation, job, executor, task
 }
 

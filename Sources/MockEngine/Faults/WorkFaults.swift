@@ -1,4 +1,4 @@
-public import CivilTime
+package import CivilTime
 import WireJSON
 
 /// A fault that affects a run when it falls due.
@@ -16,19 +16,19 @@ package enum RunFault: FaultEffect, Hashable {
 
 /// A fault that delays a webhook, or simulates its result without sending it. The pause takes real time, and is skipped
 /// if the clock is frozen.
-public struct WebhookFault: FaultEffect {
+package struct WebhookFault: FaultEffect {
     package static let conditions: [FaultCondition] = [.job, .executor]
 
     /// The simulated result of a webhook that is not sent.
-    public enum End: Sendable {
+    package enum End: Sendable {
         case answered(status: Int)
         case refused
         case timedOut
     }
 
-    public internal(set) var pause = Span.zero
+    package internal(set) var pause = Span.zero
     /// If this is nil, the webhook is sent after the pause.
-    public var end: End?
+    package var end: End?
 
     package init(pause: Span = .zero, end: End? = nil) {
         self.pause = pause

@@ -69,8 +69,6 @@ enum ControlTable {
         "addStandingFaults": .init(.core(FaultControl.addStandingFaults), event: "fault"),
         "endFault": .init(.core(FaultControl.endFault), event: "fault"),
         "endFaults": .init(.core(FaultControl.endFaults), event: "fault"),
-        "getClusterState": .init(.core(ClusterControl.getClusterState)),
-        "setClusterState": .init(.core(ClusterControl.setClusterState)),
 
         // Tasks, prompts and Flask-APScheduler's functions
         "getTasks": .init(.core(TaskControl.getTasks)),

@@ -11,7 +11,6 @@ struct DeliveryNumbers {
 
     /// The lowest number whose delivery is still under way.
     var firstOpen: Int64? { open.min() }
-    var hasOpen: Bool { !open.isEmpty }
 
     /// Returns a new number, which stays open until its delivery has ended.
     mutating func next() -> Int64 {

@@ -20,21 +20,18 @@ struct DeliveryQueue {
 
     private struct Open {
         let receiver: String
-        /// A webhook in the `SinkLine` has none.
-        let task: Task<Void, Never>?
+        let task: Task<Void, Never>
     }
 
     /// The key is the whole URL, because a server may hang at one path and work at another.
     private var receivers: [String: Receiver] = [:]
-    /// Those of the receivers that are sinks.
-    private var sinks: Set<String> = []
     /// The deliveries that can start now.
     private var ready = CircularBuffer<Delivery>()
     private var open: [Delivery.ID: Open] = [:]
     /// The world's generation when unwanted deliveries were last dropped.
     var generation = 0
 
-    var taskCount: Int { open.values.count { $0.task != nil } }
+    var taskCount: Int { open.count }
 
     /// How many deliveries each of this many receivers gets at once.
     static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }
@@ -44,7 +41,6 @@ struct DeliveryQueue {
     mutating func append(_ deliveries: [Delivery]) {
         for delivery in deliveries {
             let receiver = Self.receiver(of: delivery)
-            if receivers[receiver] == nil, !delivery.isForwarded, delivery.isForSink { sinks.insert(receiver) }
             receivers[receiver, default: Receiver()].waiting.append(delivery)
             callNext(at: receiver)
         }
@@ -53,7 +49,7 @@ struct DeliveryQueue {
     /// Removes and returns the next delivery that can start.
     mutating func popStartable() -> Delivery? { ready.popFirst() }
 
-    mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>?) {
+    mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>) {
         open[delivery.id] = Open(receiver: Self.receiver(of: delivery), task: task)
     }
 
@@ -64,16 +60,11 @@ struct DeliveryQueue {
     private mutating func makeRoom(at receiver: String) {
         receivers[receiver]?.underWay -= 1
         callNext(at: receiver)
-        if receivers[receiver]?.underWay == 0 {
-            receivers[receiver] = nil
-            sinks.remove(receiver)
-        }
+        if receivers[receiver]?.underWay == 0 { receivers[receiver] = nil }
     }
 
     private mutating func callNext(at receiver: String) {
-        // The order at a sink must not depend on how soon an application responds.
-        let count = sinks.contains(receiver) ? sinks.count : receivers.count
-        let share = receiver == Self.inProcess ? 1 : Self.share(among: count)
+        let share = receiver == Self.inProcess ? 1 : Self.share(among: receivers.count)
         // Several can start at once, because the share grows when other receivers have finished.
         while receivers[receiver, default: Receiver()].underWay < share,
             let next = receivers[receiver]?.waiting.popFirst()
@@ -89,11 +80,11 @@ struct DeliveryQueue {
         let dropped = ready.filter { isUnwanted($0.id) }
         ready.removeAll { isUnwanted($0.id) }
         for delivery in dropped { makeRoom(at: Self.receiver(of: delivery)) }
-        for (id, open) in open where isUnwanted(id) { open.task?.cancel() }
+        for (id, open) in open where isUnwanted(id) { open.task.cancel() }
     }
 
     mutating func cancel() {
-        for open in open.values { open.task?.cancel() }
+        for open in open.values { open.task.cancel() }
         self = DeliveryQueue()
     }
 }

@@ -1,7 +1,7 @@
 import CivilTime
 import MockCore
 
-/// Sends a webhook together with the copies that a fault adds. `SinkLine` does that for the webhooks in its loop.
+/// Sends a webhook together with the copies that a fault adds. `SinkLine` follows the same rules in its loop.
 struct ExtraWebhooks {
     let clock: WallClock
 
@@ -10,19 +10,17 @@ struct ExtraWebhooks {
     ) async -> Delivered {
         let generation = world.turn.world.generation
         if delivery.copies == .overlapping { return await overlap(delivery, sinkResponse, through: world) }
-        if delivery.copies == .forged {
-            for secret in [Delivery.wrongSecret, nil] {
-                let forged = await sendCopy(of: delivery.setting(Delivery.secretHeader, to: secret), through: world)
-                if world.turn.hasDropped(delivery, since: generation) { return forged }
-                if forged.outcome.succeeded { break }
-            }
+        var request = delivery.firstRequest
+        var own = Delivered(outcome: .cancelled)
+        while true {
+            let start = clock.uptime
+            let delivered = await world.send(request, sinkResponse: request.isCopy ? nil : sinkResponse)
+            if !request.isCopy { own = delivered }
+            if world.turn.hasDropped(delivery, since: generation) { return own }
+            if request.isCopy { world.report(request, delivered, since: start) }
+            guard let next = delivery.request(after: request, delivered) else { return own }
+            request = next
         }
-        let delivered = await world.send(delivery, sinkResponse: sinkResponse)
-        let isRepeated = delivery.copies == .repeated && delivered.outcome.succeeded
-        if isRepeated, !world.turn.hasDropped(delivery, since: generation) {
-            _ = await sendCopy(of: delivery, through: world)
-        }
-        return delivered
     }
 
     /// Sends two copies at once.
@@ -44,14 +42,6 @@ struct ExtraWebhooks {
         return own
     }
 
-    private func sendCopy(of delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
-        let copy = delivery.asCopy
-        let start = clock.uptime
-        let generation = world.turn.world.generation
-        let delivered = await world.send(copy)
-        if !world.turn.hasDropped(delivery, since: generation) { world.report(copy, delivered, since: start) }
-        return delivered
-    }
 }
 
 extension WorldTurn {
@@ -70,7 +60,20 @@ extension Delivered {
 }
 
 extension Delivery {
-    static let wrongSecret = "not-the-secret"
+    private static let wrongSecret = "not-the-secret"
+
+    /// Forged copies come before the webhook itself.
+    var firstRequest: Delivery { copies == .forged ? setting(Self.secretHeader, to: Self.wrongSecret).asCopy : self }
+
+    /// What follows one of this webhook's requests. A refused copy with a wrong secret is followed by one without any,
+    /// and a webhook is repeated only if it was accepted.
+    func request(after last: Delivery, _ delivered: Delivered) -> Delivery? {
+        let isAccepted = delivered.outcome.succeeded
+        guard last.isCopy else { return copies == .repeated && isAccepted ? asCopy : nil }
+        guard copies == .forged else { return nil }
+        let hadSecret = last.headers.contains { $0.name == Self.secretHeader }
+        return hadSecret && !isAccepted ? setting(Self.secretHeader, to: nil).asCopy : self
+    }
 
     /// The webhook as one of two that overlap.
     var paired: Delivery { setting(Self.urgentHeader, to: "pair") }

@@ -19,7 +19,7 @@ final class ScheduledWebhooks {
     }
 
     /// The deliveries that have a task.
-    var openCount: Int { queue.taskCount + early.waitingRuns + (sinks.awaitsRecordedStep ? 1 : 0) }
+    var openCount: Int { queue.taskCount + early.waitingRuns }
 
     /// Starts what the world has launched, as far as the limits allow. Each outcome goes back as soon as it is in, so a
     /// slow receiver does not hold up the others. (With a frozen clock the world itself puts them in order.)
@@ -33,17 +33,15 @@ final class ScheduledWebhooks {
         }
         let launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
         numbers.launch(launched)
-        queue.append(launched)
+        let queued = launched.filter { actor.isStopped || early.replaces($0) || !sinks.add($0, in: actor) }
+        queue.append(queued)
+        // The request that has launched them must be finished first, because what follows it reads the world.
+        if queued.count < launched.count, !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
         while !actor.isStopped, let next = queue.popStartable() {
             let delivery = actor.prepared(next)
-            let route = early.replaces(delivery) ? .client : actor.route(of: delivery)
-            if sinks.add(delivery, by: route, in: actor) {
-                queue.started(delivery, nil)
-                // The request that has launched it must be finished first, because what follows it reads the world.
-                if !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
-            } else {
-                queue.started(delivery, send(delivery, actor.hand(delivery, by: route), in: actor))
-            }
+            let isSentNow = !early.replaces(delivery) && delivery.copies != .forged
+            let sinkResponse = isSentNow ? actor.hand(delivery, by: actor.route(of: delivery)) : nil
+            queue.started(delivery, send(delivery, sinkResponse, in: actor))
         }
     }
 

@@ -7,8 +7,8 @@ enum WebhookRoute {
     case client
     /// A sink of its own world gets it by a function call.
     case sink(OwnSink)
-    /// It is meant for such a sink, but ends without being sent. In an older recording, that is still a step.
-    case ended(DeliveryOutcome, isRecordedStep: Bool = false)
+    /// It is meant for such a sink, but ends without being sent.
+    case ended(DeliveryOutcome)
 
     /// The one place that decides whether a sink is called directly.
     ///
@@ -17,21 +17,15 @@ enum WebhookRoute {
         self = .client
         guard let sink = world.ownSink(of: delivery, isAlias: isAlias) else { return }
         // Under a frozen clock, a sink is part of its world. It is deterministic, so nothing needs to be recorded.
-        let isInside = world.isClockFrozen && !world.usesOldRule(.someSinksAreCalledOverHTTP)
+        let isInside = world.isClockFrozen
         if let fault = delivery.fault {
-            guard let end = fault.end, world.isClockFrozen, !world.usesOldRule(.indirectWebhooksTakeNoTurns) else {
-                return
-            }
-            self = .ended(Delivered(end).outcome, isRecordedStep: !isInside)
-        } else if let problem = delivery.syntaxProblem, !world.usesOldRule(.sinksTakeInvalidRequests) {
+            if isInside, let end = fault.end { self = .ended(Delivered(end).outcome) }
+        } else if let problem = delivery.syntaxProblem {
             if isInside { self = .ended(.failed(reason: problem)) }
         } else if isInside || sink.isPlain && !delivery.isManual {
             self = .sink(sink)
         }
     }
-
-    /// Whether the sink gets the webhook as soon as it starts, and so before the copies that a fault adds.
-    var isPlain: Bool { if case .sink(let sink) = self { sink.isPlain } else { false } }
 }
 
 extension Delivery {

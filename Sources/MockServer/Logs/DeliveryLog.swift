@@ -58,11 +58,7 @@ struct DeliveryLog: WorldObserver {
     static func sendAgain(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let earlier: CompletedDelivery
         do { earlier = try row(context) } catch { return error.response }
-        let delivery = actor.turn.world.again(earlier.delivery)
-        let route = actor.route(of: delivery)
-        let comesFirst = route.isPlain || actor.turn.world.usesOldRule(.resentWebhooksComeFirst)
-        let sinkResponse = comesFirst ? actor.hand(delivery, by: route) : nil
-        let completed = await actor.deliverNow(delivery, sinkResponse: sinkResponse)
+        let completed = await actor.deliverNow(actor.turn.world.again(earlier.delivery))
         guard completed.id != 0 else { return ControlError.superseded.response }
         actor.worldChanged()
         return ControlResponse.json(.object(completed.summary))

@@ -19,7 +19,7 @@ extension Recording {
         let start = file["start"]
         self.init(world: try file.text("world"), options: try Self.options(start), began: try start.instant("wall"))
         revision = json["revision"] == .none ? 0 : try file.number("revision")
-        options.replayedRevision = revision
+        release = json["server"]?.stringValue ?? "0.1.0"
         awaitsSeed = start.json["awaitsSeed"] == true
         if start.json["lastDeliveryId"] != .none {
             lastDeliveryID = Int64(min(try start.number("lastDeliveryId"), 1 << 53))
@@ -40,6 +40,7 @@ extension Recording {
             steps.allSatisfy({ $0.response?.order ?? .max > $0.order })
         else { throw RecordingError(description: "it is damaged: steps are missing or out of order") }
         upgradeSeeds()
+        upgradeSteps()
     }
 
     private static func options(_ start: Fields) throws(RecordingError) -> WorldOptions {

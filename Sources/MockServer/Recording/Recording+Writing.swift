@@ -21,11 +21,9 @@ extension Recording {
 
     private func file(start unmasked: JSONObject) -> JSON {
         let (start, steps) = withoutSecrets(start: unmasked)
-        // A world that replays an older recording follows that release's rules, and so must a replay of this one.
-        let revision = min(revision, options.replayedRevision ?? revision)
         return [
             "format": .string(Self.format), "version": .int(Self.version), "server": .string(mockServerVersion),
-            "revision": .int(Int64(revision)), "world": .string(world),
+            "revision": .int(Int64(Self.revision)), "world": .string(world),
             "incomplete": incomplete.map(JSON.string) ?? .null,
             "stepCount": .int(Int64(steps.count)), "start": .object(start),
             "steps": .array(steps.enumerated().map { Self.json($0.element, number: $0.offset + 1) }),

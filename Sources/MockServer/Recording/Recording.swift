@@ -28,6 +28,10 @@ package struct Recording: Sendable {
         var response: Response?
         /// Marks the rest of an advance that began before the recording. Its response counts the earlier runs too.
         var isContinued = false
+        /// Marks a webhook for the world's own sink, or its arrival there. Under a frozen clock neither is a step.
+        var needsRunningClock = false
+        /// The control calls that stand for an operation which the control API does not have.
+        var substitutes: [HTTPRequest]?
     }
 
     struct Response: Sendable {
@@ -38,10 +42,12 @@ package struct Recording: Sendable {
     }
 
     /// Raise it once for each release that changes a recorded response, a webhook or a prompt's result.
-    package static let revision = 15
+    package static let revision = 16
 
     /// The revision of the program that made the recording.
     package internal(set) var revision = Recording.revision
+    /// The version of that program.
+    package internal(set) var release = mockServerVersion
     package let world: String
     var options: WorldOptions
     /// The wall clock when the recording began.

@@ -7,38 +7,34 @@ import Synchronization
 final class ReplayClient: DeliveryClient, WorldObserver {
     private struct State {
         var isReplaying: Bool
-        var variedOrder: VariedOrder
-        var webhooks: [Delivery.ID: (body: [UInt8], waiter: CheckedContinuation<Delivered, Never>)] = [:]
+        var webhooks: [Delivery.ID: (delivery: Delivery, waiter: CheckedContinuation<Delivered, Never>)] = [:]
         var returning = 0
         var requestsBegun = 0
     }
 
-    private static let notSent = Delivered(outcome: .failed(reason: "not sent: a replay calls no outside address"))
+    static let notSent = Delivered(outcome: .failed(reason: "not sent: a replay calls no outside address"))
 
     private let state: Mutex<State>
 
-    /// - Parameter recording: Nil for a world that replays nothing, in a server that does.
-    init(of recording: Recording?) {
-        let order = VariedOrder(revision: recording?.revision ?? Recording.revision)
-        state = Mutex(State(isReplaying: recording != nil, variedOrder: order))
-    }
-
-    var variedOrder: VariedOrder { state.withLock(\.variedOrder) }
+    /// - Parameter isReplaying: False for a world that replays nothing, in a server that does.
+    init(isReplaying: Bool) { state = Mutex(State(isReplaying: isReplaying)) }
     var requestsBegun: Int { state.withLock(\.requestsBegun) }
     /// Webhooks that wait for their recorded outcome.
     var waitingCount: Int { state.withLock(\.webhooks.count) }
     /// Whether a webhook has been given its outcome, but the world has not processed it yet.
     var isReturning: Bool { state.withLock { $0.returning > 0 } }
 
-    func body(ofWaiting id: Delivery.ID) -> [UInt8]? { state.withLock { $0.webhooks[id]?.body } }
+    func body(ofWaiting id: Delivery.ID) -> [UInt8]? { state.withLock { $0.webhooks[id]?.delivery.body } }
 
-    /// Gives a waiting webhook its outcome. Returns false if no webhook with this ID is waiting.
-    func complete(_ id: Delivery.ID, with delivered: Delivered) -> Bool {
+    /// The waiting webhooks, in the order of their IDs.
+    var waiting: [Delivery] { state.withLock { $0.webhooks.values.map(\.delivery) }.sorted { $0.id < $1.id } }
+
+    /// Gives a waiting webhook its outcome.
+    func complete(_ id: Delivery.ID, with delivered: Delivered) {
         state.withLock { state in
-            guard let webhook = state.webhooks.removeValue(forKey: id) else { return false }
+            guard let webhook = state.webhooks.removeValue(forKey: id) else { return }
             state.returning += 1
             webhook.waiter.resume(returning: delivered)
-            return true
         }
     }
 
@@ -58,7 +54,7 @@ final class ReplayClient: DeliveryClient, WorldObserver {
                 guard state.isReplaying, state.webhooks[delivery.id] == nil else {
                     return waiter.resume(returning: Self.notSent)
                 }
-                state.webhooks[delivery.id] = (delivery.body, waiter)
+                state.webhooks[delivery.id] = (delivery, waiter)
             }
         }
     }
@@ -66,14 +62,8 @@ final class ReplayClient: DeliveryClient, WorldObserver {
     func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         switch input.kind {
         case .api, .control, .sink: state.withLock { $0.requestsBegun += 1 }
-        case .webhook(let delivery): state.withLock { $0.variedOrder.noteStep(delivery) }
-        case .tick: break
+        case .webhook, .tick: break
         }
-    }
-
-    func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {
-        let isLast = !turn.deliveryNumbers.hasOpen
-        state.withLock { $0.variedOrder.note(completed, isLast: isLast) }
     }
 
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {

@@ -20,20 +20,25 @@ struct Replayer {
     private let client: ReplayClient
     /// The key is the index of the request's step.
     private var requests: [Int: (pending: PendingRequest, task: Task<Void, Never>)] = [:]
-    /// The webhooks whose step has begun, and whose response is yet to come.
-    private var openWebhooks: Set<Delivery.ID> = []
+    /// The webhooks whose step has begun and whose response is yet to come, with the index of that step.
+    private var openWebhooks: [Delivery.ID: Int] = [:]
+    /// For each webhook's ID, the number of its steps that have not begun.
+    private var comingWebhooks: [Delivery.ID: Int] = [:]
+    /// The index of the step that began last.
+    private var latest = 0
 
     /// Returns nil unless the server was started with a recording.
     init?(_ recording: Recording, _ router: Router) {
         guard let world = router.worlds.find(.default), let client = world.replay else { return nil }
         self.recording = recording
-        verdict = ReplayVerdict(of: recording) { client.variedOrder }
+        verdict = ReplayVerdict(of: recording)
         self.router = router
         self.world = world
         self.client = client
+        for case .webhook(let id, _, _) in recording.steps.map(\.action) { comingWebhooks[id, default: 0] += 1 }
     }
 
-    /// Repeats the first `count` steps, up to the first difference that is not intended.
+    /// Repeats the first `count` steps.
     mutating func replay(count: Int) async -> ReplayVerdict { await replay(count: count, world.actor) }
 
     private mutating func replay(count: Int, _ actor: isolated WorldActor) async -> ReplayVerdict {
@@ -44,24 +49,21 @@ struct Replayer {
             events.append((step.order, index, nil))
             if let response = step.response { events.append((response.order, index, response)) }
         }
+        events.sort { $0.order < $1.order }
         let last = recording.steps.dropFirst(count).first?.order ?? .max
-        for event in events.sorted(by: { $0.order < $1.order }) where event.order < last {
-            let step = recording.steps[event.index]
-            await wait(actor) { actor.moves.gate.isOpen }
-            let found: String?
+        for event in events where event.order < last {
+            await wait(actor) { _ in actor.moves.gate.isOpen }
             if let response = event.response {
-                found = await complete(step, event.index, response, actor)
+                await complete(event.index, response, actor)
             } else {
-                found = await begin(step, event.index, actor)
+                await begin(event.index, actor)
             }
-            guard let found else { continue }
-            verdict.end(at: event.index, begun: recording.steps.count { $0.order <= event.order }, with: found)
-            break
         }
         // An advance that was cut short stops at its next webhook or worker.
-        await wait(actor) {
-            requests.values.allSatisfy(\.pending.isDone) || client.waitingCount > 0 || actor.hasWaitingRequests
-                || actor.moves.gate.standsForWorkers
+        await wait(actor) { $0.isAtRest(actor) }
+        // A recording that ends with a webhook's response may have been saved just before the next one was sent.
+        if last == .max, requests.isEmpty, let end = events.last, !recording.steps[end.index].action.isWebhook {
+            _ = failUnrecordedWebhooks()
         }
         if actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
         world.sweep.endRun(in: actor.turn)
@@ -70,67 +72,95 @@ struct Replayer {
         return verdict
     }
 
-    private mutating func begin(_ step: Recording.Step, _ index: Int, _ actor: isolated WorldActor) async -> String? {
+    private mutating func begin(_ index: Int, _ actor: isolated WorldActor) async {
+        let step = recording.steps[index]
+        // Until this function returns, the step's webhook does not count as unrecorded.
+        defer { if case .webhook(let id, _, _) = step.action { comingWebhooks[id, default: 1] -= 1 } }
+        if step.needsRunningClock, actor.turn.world.isClockFrozen { return }
         actor.setWall(step.wall)
         switch step.action {
+        case .webhook(let id, _, let body): return await beginWebhook(id, body: body, at: index, actor)
         case .tick: tick(actor)
         case .workerTimeout: actor.timeOutWorkers()
         case .variant(let id): world.sweep.beginRun(try? Variant(id: id, .builtIn), in: actor.turn)
-        case .webhook(let id, _, let body):
-            if !actor.turn.world.isClockFrozen { tick(actor) }
-            await wait(actor) { client.body(ofWaiting: id) != nil }
-            guard let sent = client.body(ofWaiting: id) else {
-                return verdict.unmatchedWebhook("the webhook was not sent")
-            }
-            openWebhooks.insert(id)
-            return verdict.compare(index, recorded: body, replayed: sent, in: actor.turn.world)
-        case .request(let target, var call):
-            if verdict.isOlder { call.recordedResponse = step.response?.body }
+        case .request(let target, let call):
             // Every webhook that has a task must have reached the client, as it had in the live world.
-            await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
+            await wait(actor) { $0.client.waitingCount >= actor.openDeliveryCount }
+            if let substitutes = step.substitutes {
+                for call in substitutes { _ = await Self.repeatRequest(call, to: .control, router, world) }
+                return
+            }
             let begun = client.requestsBegun
             let pending = PendingRequest()
-            let task = Task { [router, world, call] in
+            let task = Task { [router, world] in
                 let response = await Self.repeatRequest(call, to: target, router, world)
                 pending.response.withLock { $0 = response }
             }
             requests[index] = (pending, task)
-            await wait(actor) { client.requestsBegun != begun || pending.isDone }
+            await wait(actor) { $0.client.requestsBegun != begun || pending.isDone }
         }
-        return nil
+        latest = index
     }
 
-    private mutating func complete(
-        _ step: Recording.Step, _ index: Int, _ recorded: Recording.Response, _ actor: isolated WorldActor
-    ) async -> String? {
+    private mutating func beginWebhook(_ id: Delivery.ID, body: [UInt8], at index: Int, _ actor: isolated WorldActor)
+        async
+    {
+        if !actor.turn.world.isClockFrozen { tick(actor) }
+        repeat {
+            await wait(actor) { $0.client.body(ofWaiting: id) != nil }
+        } while client.body(ofWaiting: id) == nil && failUnrecordedWebhooks()
+        guard let sent = client.body(ofWaiting: id) else { return verdict.add("the webhook was not sent", at: index) }
+        openWebhooks[id] = index
+        verdict.compare(index, recorded: body, replayed: sent)
+    }
+
+    private mutating func complete(_ index: Int, _ recorded: Recording.Response, _ actor: isolated WorldActor) async {
+        let step = recording.steps[index]
         switch step.action {
-        case .tick, .workerTimeout, .variant: return nil
+        case .tick, .workerTimeout, .variant: return
         case .webhook(let id, _, _):
-            openWebhooks.remove(id)
+            guard openWebhooks[id] == index else { return }
+            openWebhooks[id] = nil
             actor.setWall(recorded.wall)
-            guard client.complete(id, with: Delivered(outcome: recorded.outcome, body: recorded.body)) else {
-                return "the webhook was not sent"
-            }
-            await wait(actor) { !client.isReturning }
-            return nil
+            client.complete(id, with: Delivered(outcome: recorded.outcome, body: recorded.body))
+            await wait(actor) { !$0.client.isReturning }
         case .request(let target, let call):
+            guard let (pending, task) = requests[index] else { return }
             // In the recording a long poll had ended by now, so its replay must stop waiting too.
             if call.method == "GET" {
                 actor.setWall(recorded.wall)
-                requests[index]?.task.cancel()
+                task.cancel()
             }
             // A move of the clock that ended before its webhooks or workers was interrupted, as by Ctrl-C.
-            let isHeld = openWebhooks.contains(where: actor.turn.world.awaits) || actor.moves.gate.standsForWorkers
-            if target == .control, isHeld { requests[index]?.task.cancel() }
-            let pending = requests[index]?.pending
-            await wait(actor) { pending?.isDone != false }
-            guard let response = pending?.response.withLock({ $0 }) else {
-                return verdict.unmatchedWebhook("no response; the call waits for a webhook that was not recorded")
+            let isHeld = openWebhooks.keys.contains(where: actor.turn.world.awaits) || actor.moves.gate.standsForWorkers
+            if target == .control, isHeld { task.cancel() }
+            latest = index
+            repeat {
+                await wait(actor, endsAtRest: !task.isCancelled) { _ in pending.isDone }
+            } while !pending.isDone && failUnrecordedWebhooks(evenComing: true)
+            if !pending.isDone {
+                // What is left to wait for is a worker, or the end of the time for which an early webhook holds it.
+                if target == .control { task.cancel() }
+                await wait(actor, endsAtRest: false) { _ in pending.isDone }
             }
+            guard let response = pending.response.withLock({ $0 }) else { return verdict.add("no response", at: index) }
             requests[index] = nil
-            if step.isContinued { return nil }
-            return verdict.compare(index, recorded: recorded, replayed: response, in: actor.turn.world)
+            if !step.isContinued { verdict.compare(index, recorded: recorded, replayed: response) }
         }
+    }
+
+    /// Lists and fails the waiting webhooks that have no step, and returns whether there were any.
+    ///
+    /// - Parameter evenComing: Whether a webhook is unrecorded even if a later step has its ID.
+    private mutating func failUnrecordedWebhooks(evenComing: Bool = false) -> Bool {
+        let unrecorded = client.waiting.filter {
+            openWebhooks[$0.id] == nil && (evenComing || comingWebhooks[$0.id, default: 0] == 0)
+        }
+        for webhook in unrecorded {
+            verdict.add("a webhook to \(webhook.url) at \(webhook.cause.at) was not recorded", at: latest)
+            client.complete(webhook.id, with: ReplayClient.notSent)
+        }
+        return !unrecorded.isEmpty
     }
 
     private func tick(_ actor: isolated WorldActor) {
@@ -156,14 +186,24 @@ struct Replayer {
         }
     }
 
-    /// Lets the world work until the condition holds, or its clock has not moved for five seconds.
-    private func wait(_ actor: isolated WorldActor, until condition: () -> Bool) async {
-        var idle = 0
+    /// Whether nothing more can happen until the next step: each webhook waits for its outcome, and each request sleeps.
+    private func isAtRest(_ actor: isolated WorldActor) -> Bool {
+        let waiting = client.waitingCount
+        return !client.isReturning && actor.moves.gate.webhooksInProgress == waiting
+            && actor.openDeliveryCount <= waiting
+            && requests.values.count { !$0.pending.isDone } <= actor.sleepingRequestCount
+    }
+
+    /// Lets the world work until the condition holds, the world is at rest, or its clock has stood for five seconds.
+    private func wait(_ actor: isolated WorldActor, endsAtRest: Bool = true, until condition: (Self) -> Bool) async {
+        var (idle, resting) = (0, 0)
         var time = actor.turn.now
-        while idle < 5_000 {
+        // A task that was just started or woken shows only when it has had its turn in the actor.
+        while idle < 5_000, resting < 22 {
             actor.serveSinks()
-            if condition() { return }
+            if condition(self) { return }
             idle = time == actor.turn.now ? idle + 1 : 0
+            resting = endsAtRest && isAtRest(actor) ? resting + 1 : 0
             time = actor.turn.now
             if idle < 20 { await Task.yield() } else { try? await Task.sleep(for: .milliseconds(1)) }
         }
@@ -175,7 +215,8 @@ extension Recording {
     /// has no aliases, but each webhook that has left the world is one of its steps.
     var isAlias: @Sendable (String, Delivery.ID) -> Bool {
         var outside: [Delivery.ID: Set<String>] = [:]
-        for case .webhook(let id, let url, _) in steps.map(\.action) where URLParts(url).isSinkPath {
+        let sent = steps.filter { !$0.needsRunningClock }.map(\.action)
+        for case .webhook(let id, let url, _) in sent where URLParts(url).isSinkPath {
             outside[id, default: []].insert(URLParts(url).worldName)
         }
         return { [outside] name, id in outside[id]?.contains(name) != true }
@@ -183,6 +224,8 @@ extension Recording {
 }
 
 extension Recording.Action {
+    fileprivate var isWebhook: Bool { if case .webhook = self { true } else { false } }
+
     var title: String {
         switch self {
         case .request(let target, let call): "\(call.method) \(target == .control ? "/__admin" : "")\(call.path)"

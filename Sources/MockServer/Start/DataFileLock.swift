@@ -8,9 +8,8 @@ import Sockets
 
 /// Stops a second server from opening the same database: each would run every job and miss the other's writes.
 ///
-/// Two locks are taken. One is on a separate file, which remains after the server exits; releases up to 0.2.0 know only
-/// that one. The other is on the database itself, and so holds under any of its names. It covers one byte that SQLite
-/// never locks, so that `sqlite3` can read the database while the server runs.
+/// The lock is on the database itself, and so holds under any of its names. It covers one byte that SQLite never locks,
+/// so that `sqlite3` can read the database while the server runs.
 final class DataFileLock: Sendable {
     /// `F_OFD_SETLK`, which Swift does not import. Such a lock outlasts SQLite's unlocking and closing of the file.
     #if canImport(Glibc)
@@ -19,34 +18,27 @@ final class DataFileLock: Sendable {
         private static let setOpenFileLock: CInt = 90
     #endif
 
-    private let descriptors: [CInt]
+    private let descriptor: CInt
 
     init(_ path: String) throws(StartError) {
-        let inUse = StartError("cannot open the database \(path): another server uses it")
-        let lockFile = open("\(path)-lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
-        guard lockFile >= 0 else {
+        // Only its owner may read the database, because it holds secrets.
+        descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        guard descriptor >= 0 else {
             throw StartError("cannot open the database \(path): \(NetworkErrorWords.words(errno: errno))")
         }
-        guard flock(lockFile, LOCK_EX | LOCK_NB) == 0 else {
-            close(lockFile)
-            throw inUse
-        }
-        // If the database cannot be opened, SQLite reports why. Only its owner may read it, because it holds secrets.
-        let database = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-        descriptors = [lockFile, database].filter { $0 >= 0 }
         var byte = flock()
         (byte.l_type, byte.l_whence, byte.l_start, byte.l_len) = (Int16(F_WRLCK), Int16(SEEK_SET), 1 << 62, 1)
         // Any other error means that the file system has no such locks.
-        if database >= 0, fcntl(database, Self.setOpenFileLock, &byte) != 0, errno == EAGAIN || errno == EACCES {
-            throw inUse
+        if fcntl(descriptor, Self.setOpenFileLock, &byte) != 0, errno == EAGAIN || errno == EACCES {
+            throw StartError("cannot open the database \(path): another server uses it")
         }
     }
 
     /// Whether the database has a second name. SQLite keeps a separate write-ahead log for each.
     var hasHardLink: Bool {
         var file = stat()
-        return descriptors.count > 1 && fstat(descriptors[1], &file) == 0 && file.st_nlink > 1
+        return fstat(descriptor, &file) == 0 && file.st_nlink > 1
     }
 
-    deinit { for descriptor in descriptors { close(descriptor) } }
+    deinit { if descriptor >= 0 { close(descriptor) } }
 }

@@ -15,8 +15,6 @@ struct HandlerFacts: Decodable {
     /// Whether it had to run on another event loop, because the test's was blocked.
     private var metBlockedLoop: Bool?
     private var errors: [RaisedError]?
-    /// The packages of 0.2.0 send their own judgement in place of `errors`.
-    private var error: TestFailure?
 
     static func of(_ delivered: Delivered) -> HandlerFacts {
         let text = delivered.headers.first { $0.name.lowercased() == "x-mock-handler" }?.value
@@ -26,6 +24,6 @@ struct HandlerFacts: Decodable {
     var hasThreadConflict: Bool { metBlockedLoop == true || (errors ?? []).contains(where: \.mayBeThreadConflict) }
 
     func failure(status: Int?) -> TestFailure? {
-        errors?.first.map { TestFailure(ofHandler: $0, hasStatus500: status == 500) } ?? error
+        errors?.first.map { TestFailure(ofHandler: $0, hasStatus500: status == 500) }
     }
 }

@@ -25,8 +25,6 @@ public struct WireLimits: Sendable {
     /// How long the server reads and discards input after a connection's last response. Closing at once would reset the
     /// connection, and the client could lose the response.
     public var linger = Duration.seconds(2)
-    @available(*, deprecated, message: "has no effect: timeouts are no longer rounded")
-    public var tick = Duration.milliseconds(500)
 
     public init() {}
 }

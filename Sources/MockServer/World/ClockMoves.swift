@@ -24,6 +24,9 @@ final class ClockMoves {
 
     init(of world: World) { self.world = world }
 
+    /// The moves that sleep, and the requests that the gate holds back.
+    var sleeperCount: Int { waiting.count + (sleeper == nil ? 0 : 1) + gate.waiting.count }
+
     func newTicket() -> Ticket {
         lastTicket += 1
         return lastTicket

@@ -24,7 +24,7 @@ final class LongPolls: Sendable {
 
     private let state = Mutex(State())
 
-    var hasWaiters: Bool { state.withLock { !$0.polls.isEmpty } }
+    var sleeperCount: Int { state.withLock { $0.polls.values.count { $0.sleeper != nil } } }
 
     /// Calls `retry` whenever the world has changed, until it has a result. It must have one when the wait is over.
     func wait(

@@ -10,7 +10,7 @@ final class RequestGate {
     var webhooksInProgress = 0 { didSet { admitIfOpen() } }
     var standsForWorkers = false { didSet { admitIfOpen() } }
 
-    private var waiting: [CheckedContinuation<Void, Never>] = []
+    private(set) var waiting: [CheckedContinuation<Void, Never>] = []
 
     var isOpen: Bool { callsInProgress == 0 || webhooksInProgress > 0 || standsForWorkers }
 

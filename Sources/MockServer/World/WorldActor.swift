@@ -21,6 +21,8 @@ actor WorldActor {
     private let polls = LongPolls()
     let moves: ClockMoves
     private let webhooks: ScheduledWebhooks
+    /// The calls of `deliverNow` that are under way.
+    private var awaitedWebhooks = 0
     private var alarm = Alarm()
     private let chosenLane = Mutex<LongWork?>(nil)
 
@@ -42,8 +44,10 @@ actor WorldActor {
 
     /// After changing the world through this, call ``worldChanged()``.
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: webhooks.numbers) }
-    var hasWaitingRequests: Bool { polls.hasWaiters }
     var openDeliveryCount: Int { webhooks.openCount }
+
+    /// The requests that sleep until a webhook ends, a worker reports or the world changes.
+    var sleepingRequestCount: Int { polls.sleeperCount + moves.sleeperCount + awaitedWebhooks }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
     var isStopped: Bool { moves.stopResponse != nil }
@@ -203,6 +207,8 @@ actor WorldActor {
         let start = clock.uptime
         let number = webhooks.numbers.next()
         let delivery = prepared(delivery)
+        awaitedWebhooks += 1
+        defer { awaitedWebhooks -= 1 }
         let delivered = await ExtraWebhooks(clock: clock).deliver(delivery, sinkResponse: sinkResponse, through: self)
         guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
         webhooks.numbers.close(number)
@@ -231,7 +237,7 @@ actor WorldActor {
         let route = route(of: delivery)
         let sinkResponse = sinkResponse ?? hand(delivery, by: route)
         if let sinkResponse, !sinkResponse.takesRealTime { return Delivered(withoutWaiting: sinkResponse) }
-        if case .ended(let outcome, isRecordedStep: false) = route { return Delivered(outcome: outcome) }
+        if case .ended(let outcome) = route { return Delivered(outcome: outcome) }
         let input = begin(.webhook(delivery))
         moves.gate.webhooksInProgress += 1
         defer { moves.gate.webhooksInProgress -= 1 }

@@ -47,7 +47,7 @@ final class ServedWorld: Sendable {
             world, name: name.text, from: replayed?.checkpoint, wall: began, budget: recipe.logBudget,
             archive: instruments.archive)
         sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
-        replay = replayed.map { ReplayClient(of: $0) }
+        replay = replayed.map { _ in ReplayClient(isReplaying: true) }
         inputFiles = instruments.inputFiles
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
@@ -59,7 +59,7 @@ final class ServedWorld: Sendable {
             log.add(host)
             reports.add(host)
         }
-        let client: any DeliveryClient = instruments.replay == nil ? overHTTP : replay ?? ReplayClient(of: nil)
+        let client: any DeliveryClient = instruments.replay == nil ? overHTTP : replay ?? ReplayClient(isReplaying: false)
         if let replay { observers.append(replay) }
         let isAlias: @Sendable (String, Delivery.ID) -> Bool = { [aliases = recipe.aliases] text, _ in
             WorldName(text).map(aliases.resolve) == name

@@ -1,3 +1,9 @@
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
 /// The values of `format` that are checked on strings.
 enum StringFormat: String, CaseIterable, Sendable {
     case dateTime = "date-time"
@@ -51,7 +57,7 @@ enum StringFormat: String, CaseIterable, Sendable {
         case .uriReference: URIFormats(isInternational: false).isReference(bytes)
         case .iri: URIFormats(isInternational: true).isURI(bytes)
         case .iriReference: URIFormats(isInternational: true).isReference(bytes)
-        case .uuid: UUIDText.matches(bytes)
+        case .uuid: bytes.count == 36 && UUID(uuidString: String(decoding: bytes, as: UTF8.self)) != nil
         case .jsonPointer: IdentifierFormats.isJSONPointer(bytes)
         case .relativeJSONPointer: IdentifierFormats.isRelativeJSONPointer(bytes)
         case .byte: IdentifierFormats.isBase64(bytes)

@@ -7,14 +7,10 @@ public struct HTTPTransport: Transport {
     /// The default transport, whose connections all clients in this process share.
     public static let shared = HTTPTransport()
 
-    @available(*, deprecated, message: "the limit is 64 MiB")
-    public static var largestAnswerBytes: Int { responseLimitBytes }
 
     static let responseLimitBytes = 64 << 20
 
     private let client: HTTPClient
-    /// Sends the requests instead of `client`. Set only with the AsyncHTTPClient trait.
-    var replacement: (any Transport)?
 
     /// - Parameter caFile: A PEM file with certificate authorities to trust besides the system's.
     public init(trusting caFile: String? = nil) { client = HTTPClient(Dialer(trusting: caFile)) }
@@ -24,7 +20,6 @@ public struct HTTPTransport: Transport {
     public func exchange(
         _ request: TransportRequest, timeout: Duration
     ) async throws(TransportError) -> TransportResponse {
-        if let replacement { return try await replacement.exchange(request, timeout: timeout) }
         let headers = request.headers.map { (name: $0.name, value: $0.value) }
         do throws(HTTPClient.Failure) {
             let received = try await client.send(

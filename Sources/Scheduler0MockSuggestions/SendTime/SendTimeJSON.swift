@@ -11,17 +11,14 @@ package import WireJSON
 ///   - body: the request as it was sent.
 ///   - now: the reference time of a request that has none.
 ///   - requestID: the `request_id` of the response (`req_` and a ksuid).
-///   - usesOldRules: whether to treat urgent messages and the times of windows as version 0.6.0 did, for a replay.
 ///   - isStrict: whether to read the window at a JSON pointer as the real server does. See `TimeWindowReader`.
 /// - Returns: the `data` of the response, even if no time is suitable, or what is wrong with the request.
 package func suggestSendTimes(
-    _ body: JSON, now: Instant, requestID: String, usesOldRules: Bool = false,
-    isStrict: @escaping (String) -> Bool = { _ in false }
+    _ body: JSON, now: Instant, requestID: String, isStrict: @escaping (String) -> Bool = { _ in false }
 ) -> Result<JSON, SendTimeProblem> {
-    var request: SendTimeRequest
-    let windows = TimeWindowReader(isStrict: isStrict, usesOldRules: usesOldRules)
+    let request: SendTimeRequest
+    let windows = TimeWindowReader(isStrict: isStrict)
     do { request = try SendTimeRequest(body, windows: windows) } catch { return .failure(SendTimeProblem(error)) }
-    request.usesOldRules = usesOldRules
     do {
         let search = try SendTimeSearch(request, now: now)
         let found = try search.run()
@@ -46,9 +43,8 @@ struct SendTimeWriter {
 
     func json(_ found: SendTimeSearch.Found, requestID: String) -> JSON {
         let evaluator = SendTimeEvaluator(search)
-        let soonest = search.request.usesOldRules ? search.referenceTime : search.soonest
         let immediate =
-            isUrgent ? [suggestion(evaluator.evaluate(soonest), rank: 1, isImmediate: true)] : []
+            isUrgent ? [suggestion(evaluator.evaluate(search.soonest), rank: 1, isImmediate: true)] : []
         let suggestions = found.suggestions.enumerated().map {
             suggestion($0.element, rank: $0.offset + immediate.count + 1)
         }
@@ -202,7 +198,7 @@ struct SendTimeWriter {
     private func sendNow(_ evaluation: SendTimeEvaluation) -> JSON {
         let isAllowed = evaluation.rejections.isEmpty
         let hundredths = isAllowed ? evaluation.score.hundredths : 0
-        let isRecommended = isUrgent && (isAllowed || !search.request.usesOldRules) || hundredths >= 70
+        let isRecommended = isUrgent || hundredths >= 70
         let reason =
             switch (isAllowed, isRecommended) {
             case (true, true): "The current time is suitable for all gating recipients."

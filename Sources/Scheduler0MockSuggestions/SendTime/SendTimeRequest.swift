@@ -6,8 +6,6 @@ internal import WireJSON
 ///
 /// Read in source: server-behaviour 10.5, the table of the request. Fields that it does not name are ignored.
 struct SendTimeRequest {
-    /// See `suggestSendTimes`.
-    var usesOldRules = false
 
     let sender: Party?
     let recipients: [Party]

@@ -121,12 +121,11 @@ struct SendTimeSearch {
         let immediate = request.message.priority == .urgent ? [soonest] : []
         let count = Int(request.options.suggestionCount) - immediate.count
         guard request.options.diversifies else { return Array(candidates.prefix(count)) }
-        let taken = request.usesOldRules ? [] : immediate
         var chosen: [Candidate] = []
         var passedOver: [Candidate] = []
         for candidate in candidates {
             guard chosen.count < count else { break }
-            if (taken + chosen.map(\.instant)).contains(where: { isNear($0, candidate.instant) }) {
+            if (immediate + chosen.map(\.instant)).contains(where: { isNear($0, candidate.instant) }) {
                 if passedOver.count < count { passedOver.append(candidate) }
             } else {
                 chosen.append(candidate)

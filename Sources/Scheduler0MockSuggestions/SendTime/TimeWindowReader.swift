@@ -5,8 +5,6 @@
 struct TimeWindowReader {
     /// Chooses the reading of the window at a JSON pointer. It is asked only if the two readings differ.
     let isStrict: (_ pointer: String) -> Bool
-    /// Whether the strict reading takes only `H:MM` and `HH:MM`. See `suggestSendTimes`.
-    var usesOldRules = false
 
     /// A part that is missing or invalid takes its default.
     func workingHours(_ fields: FieldReader?) throws(FieldMismatch) -> TimeWindow? {
@@ -35,7 +33,7 @@ struct TimeWindowReader {
 
     private func read(_ fields: FieldReader?, _ window: (Parts) -> TimeWindow?) throws(FieldMismatch) -> TimeWindow? {
         guard let fields else { return nil }
-        let strict = window(try Parts(fields, isStrict: true, usesOldRules: usesOldRules))
+        let strict = window(try Parts(fields, isStrict: true))
         let lenient = window(try Parts(fields, isStrict: false))
         if strict == lenient { return strict }
         let pointer = fields.path.split(whereSeparator: ".[]".contains).map { "/\($0)" }.joined()
@@ -50,10 +48,9 @@ struct TimeWindowReader {
         /// This is nil if no days are listed, and 0 if none of them is understood.
         let weekdays: UInt8?
 
-        init(_ fields: FieldReader, isStrict: Bool, usesOldRules: Bool = false) throws(FieldMismatch) {
+        init(_ fields: FieldReader, isStrict: Bool) throws(FieldMismatch) {
             func minutes(_ key: String, allowsEndOfDay: Bool) throws(FieldMismatch) -> Int? {
                 let text = try fields.string(key) ?? ""
-                if usesOldRules, text.wholeMatch(of: /[0-9]{1,2}:[0-9]{2}/) == nil { return nil }
                 if isStrict { return Self.leadingMinutes(of: text) }
                 guard let time = TimeOfDay(text.count == "H:MM".count ? "0\(text)" : text) else { return nil }
                 return time.hour < 24 || allowsEndOfDay ? time.minutes : nil

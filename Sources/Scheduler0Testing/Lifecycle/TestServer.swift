@@ -12,10 +12,7 @@ final class TestServer: Sendable {
     }
     static let isSweeping = ProcessInfo.processInfo.environment["SCHEDULER0_SWEEP"] != nil
     static let shared = Task.detached { try await TestServer() }
-    private static let oldestVersion = "0.3.0"
     private static let hostsVariable = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
-    /// A server before 0.11.0 would only warn of these.
-    private static let newerVariables = [hostsVariable, "SCHEDULER0_MOCK_FAULTS"]
 
     let url: String
     /// Nil if the server is another process's.
@@ -54,11 +51,7 @@ final class TestServer: Sendable {
 
     private func checkVersion() async throws {
         let version = try await ControlClient(baseURL: url).call("GET", "health")["version"]?.stringValue ?? "none"
-        let variable = Self.newerVariables.first { Self.variables[$0] != nil }
-        let needed = variable == nil ? Self.oldestVersion : "0.11.0"
-        guard version.compare(needed, options: .numeric) == .orderedAscending else { return }
-        throw TestWorld.Failure(
-            "\(variable ?? "this package") needs scheduler0-mock \(needed) or later, but \(url) has version \(version)")
+        if let problem = versionProblem(ofServer: url, version, for: "this package") { throw TestWorld.Failure(problem) }
     }
 
     /// A name that never repeats. It seeds its world's IDs, so it differs between runs only on a shared server.

@@ -13,8 +13,7 @@ extension TestWorld {
         let failure: String
         let report: String
         let warnings: [String]
-        /// A server before 0.5.0 does not send this.
-        let missingPath: String?
+        let missingPath: String
         let notices: [Notice]
         let saveTo: String
         let keep: Bool
@@ -44,7 +43,7 @@ extension TestWorld {
         let verdict: Verdict = try await control.read("POST", "test/verdict", facts)
         let test = PlainText.oneLine(self.test.name)
         for warning in verdict.warnings { Output.write("warning: \(test): \(warning)") }
-        if let warning = verdict.missingPath, !warning.isEmpty {
+        if case let warning = verdict.missingPath, !warning.isEmpty {
             let advice = #"to receive them, pass a path, as in deliver(to: url, path: "/hooks/due")"#
             Output.write("warning: \(test): \(warning); \(advice)")
         }

@@ -1,11 +1,11 @@
-public import NIOCore
-public import NIOHTTP1
+package import NIOCore
+package import NIOHTTP1
 import NIOPosix
 import NIOSSL
 import Synchronization
 
 /// Opens connections to other servers: TCP, TLS for https, and HTTP/1.1 on top.
-public final class Dialer: Sendable {
+package final class Dialer: Sendable {
     private let caFile: String?
     private let environment: [String: String]?
     private let identity: TLSIdentity?
@@ -19,7 +19,7 @@ public final class Dialer: Sendable {
     /// - Parameters:
     ///   - caFile: A PEM file with certificate authorities to trust besides the system's, see ``TrustRoots``.
     ///   - environment: Where `SSL_CERT_FILE` and `SSL_CERT_DIR` are looked for; nil is this process's.
-    public convenience init(trusting caFile: String? = nil, environment: [String: String]? = nil) {
+    package convenience init(trusting caFile: String? = nil, environment: [String: String]? = nil) {
         self.init(trusting: caFile, environment: environment, identity: nil, proxy: nil, headers: [])
     }
 
@@ -38,7 +38,7 @@ public final class Dialer: Sendable {
     /// headers, and passes interim responses on.
     ///
     /// - Parameter setUp: Adds the handlers that read the responses. It is called on the event loop.
-    public func connect(
+    package func connect(
         to server: HTTPAddress.Server, on eventLoop: any EventLoop, within limit: TimeAmount,
         setUp: @escaping @Sendable (any Channel) throws -> Void
     ) -> EventLoopFuture<any Channel> {
@@ -155,7 +155,7 @@ public final class Dialer: Sendable {
 
 extension NIOHTTPDecoderLimitConfiguration {
     /// Limits above those of any server, so that it is the server that rejects a long head, and never this parser.
-    public static var beyondAnyServer: NIOHTTPDecoderLimitConfiguration {
+    package static var beyondAnyServer: NIOHTTPDecoderLimitConfiguration {
         var limits = NIOHTTPDecoderLimitConfiguration()
         limits.maxHeaderFieldSize = 512 << 10
         limits.maxHeaderListSize = 2 << 20

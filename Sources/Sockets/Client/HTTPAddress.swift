@@ -7,33 +7,33 @@ import HTTPSyntax
 #endif
 
 /// An http or https URL, split into the server to connect to and the request target.
-public struct HTTPAddress: Hashable, Sendable {
+package struct HTTPAddress: Hashable, Sendable {
     /// The host and port to connect to, and whether to use TLS.
-    public struct Server: Hashable, Sendable {
-        public var usesTLS: Bool
+    package struct Server: Hashable, Sendable {
+        package var usesTLS: Bool
         /// A name or an address, without the brackets of IPv6.
-        public var host: String
-        public var port: Int
+        package var host: String
+        package var port: Int
 
-        public init(usesTLS: Bool, host: String, port: Int) {
+        package init(usesTLS: Bool, host: String, port: Int) {
             self.usesTLS = usesTLS
             self.host = host
             self.port = port
         }
 
         /// The value of the Host header. It omits the scheme's default port.
-        public var authority: String {
+        package var authority: String {
             let name = host.contains(":") ? "[\(host)]" : host
             return port == (usesTLS ? 443 : 80) ? name : "\(name):\(port)"
         }
     }
 
-    public let server: Server
+    package let server: Server
     /// The path and the query, percent-encoded.
-    public let target: String
+    package let target: String
 
     /// Returns nil if the text is not an http or https URL, or if its port is out of range.
-    public init?(_ text: String) { self.init(text, defaultHTTPPort: 80) }
+    package init?(_ text: String) { self.init(text, defaultHTTPPort: 80) }
 
     init?(_ text: String, defaultHTTPPort: Int) {
         let parts = URLParts(text)

@@ -7,20 +7,20 @@ import NIOPosix
 ///
 /// A write is sent once, on a connection of its own. Reads share connections, and a read is sent again if a reused
 /// connection closes before its response.
-public final class HTTPClient: Sendable {
-    public struct Request: Sendable {
-        public var method: String
+package final class HTTPClient: Sendable {
+    package struct Request: Sendable {
+        package var method: String
         /// An absolute http or https URL.
-        public var url: String
+        package var url: String
         /// `Host`, `User-Agent` and `Content-Length` are added where they are missing. With
         /// `Transfer-Encoding: chunked`, the body is sent in two chunks and without a length.
-        public var headers: [(name: String, value: String)]
-        public var body: [UInt8]
-        public var reading: Reading
+        package var headers: [(name: String, value: String)]
+        package var body: [UInt8]
+        package var reading: Reading
         /// If this is set, it receives the body of a 200 piece by piece, and the returned response has an empty body.
         package var receiver: (@Sendable ([UInt8]) -> Void)?
 
-        public init(
+        package init(
             _ method: String, _ url: String, headers: [(name: String, value: String)] = [], body: [UInt8] = [],
             reading: Reading = .whole(limitBytes: 64 << 20)
         ) {
@@ -33,7 +33,7 @@ public final class HTTPClient: Sendable {
     }
 
     /// How much of a response's body is read.
-    public enum Reading: Sendable {
+    package enum Reading: Sendable {
         /// Reads the whole body. The request fails if the body exceeds the limit or is cut short.
         case whole(limitBytes: Int)
         /// Reads up to the limit, for at most this long after the head has arrived. The rest is discarded without an
@@ -47,27 +47,27 @@ public final class HTTPClient: Sendable {
         }
     }
 
-    public struct Answer: Sendable {
-        public var status: Int
-        public var headers: [(name: String, value: String)]
-        public var body: [UInt8] = []
+    package struct Answer: Sendable {
+        package var status: Int
+        package var headers: [(name: String, value: String)]
+        package var body: [UInt8] = []
         /// Why the first attempt failed, if this is the response to a repeated read.
         package var repeatedAfter: String?
 
         /// The first header `name`, compared without case.
-        public func header(_ name: String) -> String? {
+        package func header(_ name: String) -> String? {
             headers[name]
         }
     }
 
     /// Why there is no response.
-    public enum Failure: Error, Hashable, CustomStringConvertible {
+    package enum Failure: Error, Hashable, CustomStringConvertible {
         case timedOut
         case cancelled
         /// The request failed for another reason. The string explains it to the user, as in "nothing listens there".
         case unanswered(String)
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .timedOut: "no answer in time"
             case .cancelled: "broken off"
@@ -81,7 +81,7 @@ public final class HTTPClient: Sendable {
     /// This is nil if connections are reused. Otherwise every request opens a new one, and the pacer spreads them out.
     let pacer: ConnectionPacer?
 
-    public convenience init(_ dialer: Dialer = Dialer()) { self.init(dialer, reusesConnections: true) }
+    package convenience init(_ dialer: Dialer = Dialer()) { self.init(dialer, reusesConnections: true) }
 
     /// - Parameter reusesConnections: Pass false if a GET must not be sent twice either, as with webhooks.
     package init(_ dialer: Dialer, reusesConnections: Bool) {
@@ -90,12 +90,12 @@ public final class HTTPClient: Sendable {
     }
 
     /// Closes the idle connections, and stops keeping connections for reuse.
-    public func close() { idle.close() }
+    package func close() { idle.close() }
 
     /// Sends a request and reads its response, whatever its status.
     ///
     /// - Parameter limit: The time allowed from now until the end of the response.
-    public func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
+    package func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
         guard !Task.isCancelled else { throw .cancelled }
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
         let sharesConnection = pacer == nil && HTTPMethod(rawValue: request.method).isRead

@@ -5,7 +5,7 @@
 #endif
 
 /// The number of files and sockets this process may have open.
-public enum DescriptorLimit {
+package enum DescriptorLimit {
     private static let wanted: rlim_t = 16_384
     /// The number of descriptors that clients cannot use, so that data files and webhooks have enough.
     private static let reserve = 512
@@ -17,7 +17,7 @@ public enum DescriptorLimit {
     #endif
 
     /// Raises the limit to what the maximum number of connections and worlds needs, as far as the system allows.
-    public static func raise() {
+    package static func raise() {
         var limit = rlimit()
         guard getrlimit(resource, &limit) == 0, limit.rlim_cur < wanted else { return }
         limit.rlim_cur = min(wanted, limit.rlim_max)

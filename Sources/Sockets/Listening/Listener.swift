@@ -1,4 +1,4 @@
-public import NIOCore
+package import NIOCore
 import NIOPosix
 
 /// Listens on one address.
@@ -6,13 +6,13 @@ import NIOPosix
 /// Binding and accepting are separate steps, so that a server can create its worlds once it knows that it has the port.
 /// At the connection limit, the connection that has been idle longest is closed to make room. If none is idle, new
 /// connections wait in the system's backlog.
-public final class Listener: Sendable {
-    public enum Address: Hashable, Sendable, CustomStringConvertible {
+package final class Listener: Sendable {
+    package enum Address: Hashable, Sendable, CustomStringConvertible {
         /// The host is a name, an IPv4 address or an IPv6 address. Port 0 lets the system choose a free port.
         case tcp(host: String, port: Int)
         case unix(path: String)
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .tcp(let host, let port): "\(host.contains(":") ? "[\(host)]" : host):\(port)"
             case .unix(let path): path
@@ -21,7 +21,7 @@ public final class Listener: Sendable {
     }
 
     /// Adds the handlers of an accepted connection; called on its event loop.
-    public typealias SetUp = @Sendable (any Channel, AcceptedConnection) throws -> Void
+    package typealias SetUp = @Sendable (any Channel, AcceptedConnection) throws -> Void
 
     private let server: any Channel
     private let connections: OpenConnections
@@ -32,13 +32,13 @@ public final class Listener: Sendable {
     }
 
     /// The port that is bound, even if the system chose it. It is 0 for a Unix socket.
-    public var port: Int { server.localAddress?.port ?? 0 }
+    package var port: Int { server.localAddress?.port ?? 0 }
 
     /// Sets the number of threads for all connections of this process. Call it at most once, before any is used.
     package static func use(threads: Int) { NIOSingletons.groupLoopCountSuggestion = threads }
 
     /// Binds the address. Connections wait in the backlog until ``accept(_:)`` is called.
-    public static func bind(_ address: Address, connectionLimit: Int) async throws(StartError) -> Listener {
+    package static func bind(_ address: Address, connectionLimit: Int) async throws(StartError) -> Listener {
         if await isTaken(address) { throw StartError("cannot listen on \(address): the address is in use") }
         let connections = OpenConnections(limit: min(connectionLimit, DescriptorLimit.connections))
         let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
@@ -89,14 +89,14 @@ public final class Listener: Sendable {
     }
 
     /// Starts to accept connections, beginning with those in the backlog.
-    public func accept(_ setUp: @escaping SetUp) async throws {
+    package func accept(_ setUp: @escaping SetUp) async throws {
         connections.open(setUp)
         try await server.setOption(.autoRead, value: true).get()
     }
 
     /// Stops accepting, sends `ChannelShouldQuiesceEvent` to each connection so that it can finish its request, and
     /// returns when all have closed. Connections that are still open after `limit` are closed by force.
-    public func close(within limit: Duration) async throws {
+    package func close(within limit: Duration) async throws {
         try await server.close()
         let closed = server.eventLoop.makePromise(of: Void.self)
         connections.windDown(closed)

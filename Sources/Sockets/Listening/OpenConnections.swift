@@ -2,7 +2,7 @@ import NIOCore
 import Synchronization
 
 /// Tracks whether an accepted connection is idle, so that its listener can close it to make room.
-public final class AcceptedConnection: Sendable {
+package final class AcceptedConnection: Sendable {
     fileprivate let channel: any Channel
     private let all: OpenConnections
     /// When the connection became idle, in nanoseconds of the machine's uptime. It is 0 during a request.
@@ -17,10 +17,10 @@ public final class AcceptedConnection: Sendable {
     }
 
     /// Call this at the first byte of a request, so that the connection is not closed to make room.
-    public func becameBusy() { idleSince.store(0, ordering: .relaxed) }
+    package func becameBusy() { idleSince.store(0, ordering: .relaxed) }
 
     /// Call this when a response has been written. The connection may then be closed to make room for another.
-    public func becameIdle() { idleSince.store(NIODeadline.now().uptimeNanoseconds, ordering: .relaxed) }
+    package func becameIdle() { idleSince.store(NIODeadline.now().uptimeNanoseconds, ordering: .relaxed) }
 
     package var usesTLS: Bool { hasStartedTLS.load(ordering: .relaxed) }
 
@@ -28,7 +28,7 @@ public final class AcceptedConnection: Sendable {
 
     /// Whether the listener is waiting for room. If so, the next response should have `Connection: close`, which frees
     /// a place without making the client lose a request.
-    public var isWantedByOthers: Bool { all.isCrowded }
+    package var isWantedByOthers: Bool { all.isCrowded }
 
     /// When the connection became idle, or nil if it is busy or has been idle for less than `grace`.
     fileprivate var isIdleSince: UInt64? {

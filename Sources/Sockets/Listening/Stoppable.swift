@@ -1,10 +1,10 @@
 /// Runs a server's shutdown code once, however many callers stop it or wait for it.
-public final class Stoppable: Sendable {
+package final class Stoppable: Sendable {
     private let notice: AsyncStream<Void>.Continuation
     private let running: Task<Void, any Error>
 
     /// - Parameter end: Runs when ``stop()`` is called for the first time.
-    public init(_ end: @escaping @Sendable () async throws -> Void) {
+    package init(_ end: @escaping @Sendable () async throws -> Void) {
         let (notices, notice) = AsyncStream.makeStream(of: Void.self)
         self.notice = notice
         running = Task {
@@ -14,11 +14,11 @@ public final class Stoppable: Sendable {
     }
 
     /// Starts the shutdown, and returns when it has finished.
-    public func stop() async throws {
+    package func stop() async throws {
         notice.finish()
         try await waitUntilStopped()
     }
 
     /// Returns when the shutdown has finished, without starting it.
-    public func waitUntilStopped() async throws { try await running.value }
+    package func waitUntilStopped() async throws { try await running.value }
 }

@@ -18,7 +18,7 @@ extension Facts {
         failedOnRequestLog = endsOnChangedRequestLog(trace, passing: passing)
         failedAfterReading = trace.calls.last.map { !$0.isFromApplication && $0.effect != .runsJobs } == true
         mayShareWorld = run.mayShareWorld == true
-        hasThreadConflict = trace.hasThreadConflict == true || run.hasThreadConflict == true
+        hasThreadConflict = trace.hasThreadConflict == true
         hasExtraJob = trace.jobCount > passing.jobCount
         hasMoreFailedWebhooks = trace.failedWebhooks > passing.failedWebhooks
         hasWithheldWebhook = !trace.withheld.isEmpty

@@ -33,7 +33,7 @@ struct StepEvidence {
 
     private func signal(of step: TestStep) -> Signal {
         let before = usual[step.key]
-        if step.crashed == true || step.uncaught.map(ErrorTypes.programming.contains) == true { return .crash }
+        if step.uncaught.map(ErrorTypes.programming.contains) == true { return .crash }
         if step.raised == true || step.exitCode ?? 0 != 0 { return .error }
         if let status = step.status, status >= 500 || status != before?.status {
             if status == 404 { return .notFound }

@@ -78,8 +78,7 @@ struct Facts {
     /// How the handler failed in a lost run, which is a run that failed every attempt without an injected failure.
     enum LostRun: Equatable {
         case programmingError
-        /// At least one attempt raised an error, but not all ended with a programming error. The rule is nil if a
-        /// package of 0.2.0 classified the error itself.
+        /// At least one attempt raised an error, but not all ended with a programming error.
         case otherError(ErrorRule?)
         case errorStatus
     }

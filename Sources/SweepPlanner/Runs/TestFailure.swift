@@ -44,7 +44,7 @@ package struct TestFailure: Codable, Sendable {
         self.location = location
     }
 
-    /// Reads either a `RaisedError` or a failure that has its `kind` already, as the packages of 0.2.0 send it.
+    /// Reads either a `RaisedError` or a failure that has its `kind` already.
     package init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         if let kind = try fields.decodeIfPresent(Kind.self, forKey: .kind) {

@@ -7,8 +7,6 @@ package struct TestRun: Codable, Sendable {
     package let failure: TestFailure?
     /// The test's calls into the application. Only the pytest plugin watches them, and only if it is asked to.
     var steps: [TestStep]?
-    /// Only the pytest plugin of 0.2.0 sends this field. For later ones, the server sets `Trace.hasThreadConflict`.
-    var hasThreadConflict: Bool?
     /// Whether a profile file has already given the world the quirks of the user's own server.
     package var hasProfileFile: Bool?
     /// Whether the trace may include calls of the command's next test, because nothing marks the end of this one.
@@ -39,8 +37,6 @@ struct TestStep: Codable, Sendable {
     var raised: Bool?
     /// The type of the exception that ended a subprocess, as Python printed it.
     var uncaught: String?
-    /// Whether a programming error ended the subprocess. The pytest plugin of 0.2.0 sends this instead of `uncaught`.
-    var crashed: Bool?
     /// The status, if the call returned an HTTP response.
     var status: Int?
     var exitCode: Int?

@@ -42,7 +42,7 @@ struct AdvanceCommand: ParsableCommand {
             try client.callAndWait("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
         }
         // The move begins with the freeze, so that an undo lets the clock run again.
-        let undoable = try client.undoableQuery()
+        let undoable = "?undoable=true"
         let path = "clock/advance" + (isFrozen ? undoable : "")
         if !isFrozen {
             let now = try Remote.Clock(from: client.callAndWait("PUT", "clock\(undoable)", ["mode": "frozen"])).now
@@ -59,8 +59,7 @@ struct AdvanceCommand: ParsableCommand {
         let stopped = Self.lines(stopped: result.response.stopped)
         client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
         result.remarks.forEach(client.note)
-        guard let history = try client.clockHistory() else { return }
-        if !history.canUndo {
+        if try !client.clockHistory().canUndo {
             client.note(
                 "This world is too large for the server to keep a copy, so 'undo' cannot take this advance back.")
         } else if result.failed > 0, result.hasFailedWebhooks {

@@ -72,7 +72,7 @@ struct AdvanceResult {
                 id: id, label: label, job: job, finished: new.finished - old.finished, failed: new.failed - old.failed,
                 reason: reasons[id])
         }
-        let open = response.isCutShort ? try client.openWebhooks() : Remote.OpenWebhooks()
+        let open = response.isCutShort ? try client.openWebhooks() : Remote.OpenWebhooks.none
         let existing = after.map { row($0.id, label: $0.label, job: ListedJob($0.row, open: open)) }
         let labels = Dictionary(before.map { ($0.id, $0.label) }) { first, _ in first }
         let deletedIDs = Set(counts.keys).subtracting(after.map(\.id)).sorted()
@@ -111,8 +111,7 @@ struct AdvanceResult {
         -> [Remote.JobID: Count]
     {
         let path = "timeline?from=\(from)&to=\(to)&step=\(Span.days(365).milliseconds)"
-        // A server of an earlier release does not know `deleted`.
-        let timeline = try client.getIfSupported("\(path)&deleted=true") ?? client.call("GET", path)
+        let timeline = try client.call("GET", "\(path)&deleted=true")
         func sum(_ marks: [Remote.TimelineMark]) -> Int64 { marks.compactMap(\.runs).reduce(0, +) }
         var counts: [Remote.JobID: Count] = [:]
         for lane in try timeline.required("lanes", as: [Remote.TimelineLane].self) {

@@ -25,7 +25,7 @@ struct ClockCommand: ParsableCommand {
         }
         let client = try remote.connect()
         let setting: JSON = ["mode": action == .real ? "real" : "frozen", "now": date.map(JSON.string) ?? .null]
-        let path = try "clock" + (date == nil ? "" : client.undoableQuery())
+        let path = date == nil ? "clock" : "clock?undoable=true"
         let clock = try action == nil ? client.clock() : Remote.Clock(from: client.callAndWait("PUT", path, setting))
         let next = clock.nextDue.map { "Next run: \($0)" } ?? "No run is planned."
         try client.print(
@@ -43,7 +43,7 @@ struct ClockCommand: ParsableCommand {
         let ahead = jobs.compactMap { $0.last?.at.instant }.filter { $0 > clock.now.instant }
         guard let latest = ahead.max() else { return [] }
         var remedy = "\(client.hint("reset")) starts again from the seed"
-        if let first = try client.clockHistory()?.firstTime, first.instant < latest {
+        if let first = try client.clockHistory().firstTime, first.instant < latest {
             remedy = "\(client.hint("undo --all")) takes back the moves since \(first)"
         }
         return [

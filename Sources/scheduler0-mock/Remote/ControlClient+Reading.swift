@@ -17,36 +17,22 @@ extension ControlClient {
         try call("GET", "\(log)?limit=1").required(log, as: [Remote.LogRow].self).last?.id ?? 0
     }
 
-    // MARK: Operations that a server of an earlier release lacks
-
-    /// Whether the server lacks `GET quota`, and so also `POST seed/reload` and rows in events.
-    func isOlderServer() throws -> Bool { try getIfSupported("quota") == nil }
-
-    func openWebhooks() throws -> Remote.OpenWebhooks {
-        try getIfSupported("deliveries/pending").map(Remote.OpenWebhooks.init(from:)) ?? Remote.OpenWebhooks()
-    }
+    func openWebhooks() throws -> Remote.OpenWebhooks { try get("deliveries/pending", as: Remote.OpenWebhooks.self) }
 
     /// The runs that failed or were skipped without a webhook.
     func failures(matching query: String = "") throws -> [Remote.Failure] {
-        try getIfSupported("failures\(query)")?.required("failures") ?? []
+        try call("GET", "failures\(query)").required("failures")
     }
 
-    func clockHistory() throws -> Remote.ClockHistory? {
-        try getIfSupported("clock/history").map(Remote.ClockHistory.init(from:))
-    }
-
-    /// The query with which a move of the clock can be undone, if the server knows it.
-    func undoableQuery() throws -> String { try clockHistory() == nil ? "" : "?undoable=true" }
+    func clockHistory() throws -> Remote.ClockHistory { try get("clock/history", as: Remote.ClockHistory.self) }
 
     /// The entries of the server's `--webhook-hosts`, if it has that option.
-    func webhookHosts() throws -> [String]? { try getIfSupported("webhook-hosts")?.optional("list") }
+    func webhookHosts() throws -> [String]? { try call("GET", "webhook-hosts").optional("list") }
 
-    func forwarding() throws -> Remote.Forwarding? {
-        try getIfSupported("forwarding").map(Remote.Forwarding.init(from:))
-    }
+    func forwarding() throws -> Remote.Forwarding { try get("forwarding", as: Remote.Forwarding.self) }
 
     /// The URL to which an executor's webhooks are forwarded, if any.
     func forwardedURL(ofExecutor id: Int64?) throws -> String? {
-        try forwarding()?.executors.first { $0.id == id }?.url
+        try forwarding().executors.first { $0.id == id }?.url
     }
 }

@@ -19,8 +19,7 @@ extension ControlClient {
         var announced: [String] = []
         while true {
             try await Task.sleep(for: .seconds(2))
-            let pending =
-                try await fetchIfSupported("deliveries/pending").map(Remote.OpenWebhooks.init(from:))?.pending ?? []
+            let pending = try await Remote.OpenWebhooks(from: send("GET", "deliveries/pending")).pending
             if let oldest = pending.first, oldest.milliseconds >= 1000 {
                 let identity = [oldest.at.text, oldest.jobIDs.webhookSubject]
                 guard identity != announced else { continue }

@@ -31,9 +31,6 @@ struct ControlClient: Sendable {
         "'scheduler0-mock \(command)\(chosenWorld.map { " --world \(ShellWord($0).text)" } ?? "")'"
     }
 
-    func tooOld(for command: String) -> CommandFailure {
-        .cannotStart("the server is too old for '\(command)'; restart it with scheduler0-mock 0.12.0 or later")
-    }
 
     /// Sends a request, and returns the response for the caller to decode.
     @discardableResult
@@ -45,16 +42,6 @@ struct ControlClient: Sendable {
         try Value(from: call("GET", path))
     }
 
-    /// Returns nil if the server is of an earlier release, which lacks the operation or one of the parameters.
-    func getIfSupported(_ path: String) throws -> ResponseField? {
-        try waitFor { try await fetchIfSupported(path) }
-    }
-
-    func fetchIfSupported(_ path: String) async throws -> ResponseField? {
-        let response = try await exchange("GET", path, .none, timeout: Self.usualWait, streamingTo: nil)
-        if [400, 404, 405].contains(response.status) { return nil }
-        return ResponseField(json: try body(of: response), source: Self.source("GET", path))
-    }
 
     func send(
         _ method: String, _ path: String, _ body: JSON? = .none, timeout: Duration = ControlClient.usualWait,
@@ -65,7 +52,7 @@ struct ControlClient: Sendable {
         return ResponseField(json: isEmpty ? [:] : try self.body(of: response), source: Self.source(method, path))
     }
 
-    /// Returns the world's recording, and the server's ``InputPaths/labels``. An earlier release sends none.
+    /// Returns the world's recording, and the server's ``InputPaths/labels``.
     func recording() async throws -> (response: ResponseField, inputs: [Substring]) {
         let response = try await exchange("GET", "recording", .none, timeout: Self.longestWait, streamingTo: nil)
         return (

@@ -26,7 +26,7 @@ struct EventReader {
     mutating func follow(
         _ client: ControlClient, whenConnected: () -> Void, each: (Kind, ResponseField) throws -> Void
     ) throws {
-        let path = try "events?since=\(lastEvent)" + (client.isOlderServer() ? "" : "&rows=true")
+        let path = "events?since=\(lastEvent)&rows=true"
         let (chunks, sender) = AsyncThrowingStream<[UInt8], any Error>.makeStream()
         let request = Task {
             do {

@@ -18,7 +18,7 @@ struct ListedJob {
     /// The outcome of its webhook, which the server holds until the other webhooks of that instant have ended.
     let held: Remote.Run?
 
-    init(_ row: Remote.Job, open: Remote.OpenWebhooks = Remote.OpenWebhooks()) {
+    init(_ row: Remote.Job, open: Remote.OpenWebhooks = .none) {
         self.row = row
         pending = open.pending.first { $0.jobIDs.contains(row.id) }
         held = row.unfinished == nil ? nil : open.held.first { $0.jobID == row.id }?.run

@@ -36,10 +36,10 @@ struct QuotaCommand: ParsableCommand {
 }
 
 extension ControlClient {
-    /// Says on standard error if the quota has stopped jobs. A server of an earlier release does not report that.
+    /// Says on standard error if the quota has stopped jobs.
     func warnOfQuota() {
         do {
-            guard let message = try getIfSupported("quota").map(Remote.Quota.init(from:))?.message else { return }
+            guard let message = try get("quota", as: Remote.Quota.self).message else { return }
             note("\(message) 'scheduler0-mock quota unlimited' lifts it and restarts them.")
         } catch CommandFailure.noServer {
             // The server has stopped during the command, so its quota no longer matters.

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ContractReport
 import MockServer
 import OpenAPIContract
 import Scheduler0MockUserInput
@@ -39,6 +40,12 @@ struct RemoteFlags: ParsableArguments {
         client.skipsTLS = try waitFor { [http = client.http] in await http.isLocalMockWithTLS(base) }
         let list = try client.call("GET", "worlds")
         guard list.json["worlds"]?.arrayValue != nil else { throw client.notAMock }
+        // A server whose database is lost fails its health check, and its data must still be within reach.
+        if let version = (try? client.call("GET", "health"))?.json["version"]?.printable,
+            let problem = versionProblem(ofServer: SecretMask.masked(url: client.url), version, for: "this command")
+        {
+            throw CommandFailure.cannotStart(problem)
+        }
         let worlds = try list.required("worlds", as: [Remote.World].self)
         let segment = try environment.value(world, "world").map(PercentEncoding.segment) ?? parts.dropFirst().first
         guard let segment, segment != "default" else { return client }

@@ -36,9 +36,7 @@ struct ResendCommand: ParsableCommand {
     }
 
     private static func failedWebhooks(_ client: ControlClient) throws -> [Int64] {
-        guard let list = try client.getIfSupported("deliveries/failed") else {
-            throw client.tooOld(for: "resend --failed")
-        }
+        let list = try client.call("GET", "deliveries/failed")
         let ids = try list.required("deliveries", as: [Remote.LogRow].self).map(\.id)
         if let evicted = try list.optional("evicted", as: Int64.self) {
             client.note(

@@ -20,7 +20,7 @@ struct SaveCommand: ParsableCommand {
     private static let remedy =
         "'scheduler0-mock reset' starts a new one from the seed; repeat the steps and save again."
 
-    private var output: OutputFile { OutputFile(path: Environment.ofProcess.locate(file), option: "save") }
+    private var output: OutputFile { OutputFile(path: Environment.ofProcess.expandingHome(file), option: "save") }
 
     func run() throws {
         let replacesFile = file != "-" && output.hasContents
@@ -95,7 +95,7 @@ struct SaveCommand: ParsableCommand {
             let verdict = try Replay.replay(recording, steps: recording.stepCount, options) { server, _ in
                 try await server.stop()
             }
-            return verdict.failure.map { "The recording does not replay past \($0)" }
+            return verdict.differences.first.map { "The recording does not replay past \($0)" }
         } catch {
             return "The recording does not replay: \((error as? CommandFailure)?.message ?? "\(error)")"
         }

@@ -27,7 +27,7 @@ struct StatusCommand: ParsableCommand {
         let json: JSON = [
             "url": .string(url), "login": login.json, "settings": settings.json, "clock": clock.json,
             "quota": quota.json, "faults": .array(faults.faults.map(\.json)), "pending": .array(pending.map(\.json)),
-            "forwarding": forwarding?.json ?? .null, "notices": .array(notices.map(JSON.string)),
+            "forwarding": forwarding.json, "notices": .array(notices.map(JSON.string)),
             "webhookHosts": hosts.map { .array($0.map(JSON.string)) } ?? .null,
         ]
         var rows = [["Web UI", url]] + Self.connection(url: url, login: login, settings: settings)
@@ -45,8 +45,8 @@ struct StatusCommand: ParsableCommand {
         client.warnOfQuota()
     }
 
-    private static func lines(forwarding: Remote.Forwarding?) -> [String] {
-        guard let forwarding, let base = forwarding.to else { return [] }
+    private static func lines(forwarding: Remote.Forwarding) -> [String] {
+        guard let base = forwarding.to else { return [] }
         return [base]
             + PlainText.abridged(
                 forwarding.executors.map { "executor \($0.id) calls \($0.url)" }, to: Self.maximumLines)

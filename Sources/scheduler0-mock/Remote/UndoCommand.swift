@@ -20,13 +20,12 @@ struct UndoCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect(refusingNewWorld: "nothing was undone")
-        guard try client.clockHistory() != nil else { throw client.tooOld(for: "undo") }
         let result = try Remote.Undo(
             from: client.callAndWait("POST", "clock/undo", ["all": .bool(all), "force": .bool(force)]))
         var lines = ["Undone. \(ClockCommand.line(result.clock))"] + result.discarded.map { "Discarded: \($0)." }
         if !result.discarded.isEmpty { lines.append("A new row may get the ID of a discarded one.") }
         lines.append("The undone runs will happen again, so your application will see the same webhook keys again.")
-        if all, let first = try client.clockHistory()?.firstTime {
+        if all, let first = try client.clockHistory().firstTime {
             lines.append(
                 "Moves from before the clock last ran remain; \(client.hint("undo --all")) returns to \(first).")
         }

@@ -7,16 +7,9 @@
 extension Environment {
     /// The value of an option that names a file or a folder, or that of its variable.
     func path(_ given: String?, _ flag: String) throws(CommandFailure) -> String? {
-        try value(given, flag).map(locate)
+        try value(given, flag).map(expandingHome)
     }
 
-    /// Expands `~`, unless the file exists only in a folder of that name, where releases before 0.6.0 put it.
-    func locate(_ path: String) -> String {
-        let expanded = expandingHome(path)
-        guard expanded != path else { return path }
-        let files = FileManager.default
-        return files.fileExists(atPath: "./\(path)") && !files.fileExists(atPath: expanded) ? "./\(path)" : expanded
-    }
 
     /// A shell leaves the `~` in `--option=~/file` and in quotes, and so does a CI system in a variable.
     func expandingHome(_ path: String) -> String {

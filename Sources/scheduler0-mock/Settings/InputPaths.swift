@@ -21,7 +21,7 @@ enum InputPaths {
     /// Call this before anything can fail, because even a run that cannot start writes its reports.
     static func note(of command: any ParsableCommand, _ given: GivenOptions, _ environment: Environment) {
         func add(_ paths: some Sequence<String>, from source: String) {
-            for path in paths { note(environment.locate(path), from: source) }
+            for path in paths { note(environment.expandingHome(path), from: source) }
         }
         for flag in flags {
             let variable = environment.variables[Environment.variable(for: flag)]

@@ -128,7 +128,7 @@ struct OutputFile {
 
     /// SQLite keeps a `-wal` file beside a database until that is closed cleanly.
     private var isPartOfOpenDatabase: Bool {
-        let suffix = ["-wal", "-shm", "-lock"].first { target.hasSuffix($0) } ?? ""
+        let suffix = ["-wal", "-shm"].first { target.hasSuffix($0) } ?? ""
         let database = String(target.dropLast(suffix.count))
         return [database, "\(database)-wal"].allSatisfy { FileManager.default.fileExists(atPath: $0) }
     }

@@ -162,7 +162,7 @@ struct WorldFlags: ParsableArguments {
     private func chooseSeed(_ options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
         if let seedFile {
             if empty { throw .cannotStart("--seed-file and --empty cannot be combined") }
-            return try options.readSeed(at: environment.locate(seedFile))
+            return try options.readSeed(at: environment.expandingHome(seedFile))
         }
         if empty {
             options.seed = .empty

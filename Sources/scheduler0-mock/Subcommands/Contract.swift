@@ -206,7 +206,7 @@ struct Contract: ParsableCommand {
         var report: Report
         do {
             report = try check.report(of: InputFile(path: path, kind: .har), addingTo: nil)
-            for path in har.dropFirst().map(environment.locate) {
+            for path in har.dropFirst().map(environment.expandingHome) {
                 report = try check.report(of: InputFile(path: path, kind: .har), addingTo: report)
             }
         } catch {

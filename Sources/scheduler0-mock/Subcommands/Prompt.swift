@@ -42,8 +42,14 @@ struct Prompt: ParsableCommand {
             if preview.isRefused { throw CommandFailure.exit(1) }
             return
         }
-        while let line = readLine() {
-            Standard.output.write(PromptPreview(text: line, zone: zone, now: now, explain: explain).json.text + "\n")
+        var lines = InputLines()
+        do {
+            while let line = try lines.next() {
+                let preview = PromptPreview(text: line, zone: zone, now: now, explain: explain)
+                Standard.output.write(preview.json.text + "\n")
+            }
+        } catch {
+            throw CommandFailure.cannotStart("\(error)")
         }
     }
 

@@ -14,7 +14,8 @@ struct Replay: ParsableCommand {
         abstract: "Rebuild a world from a recording, without the application.",
         discussion: """
             No outside address is called: webhooks get the responses in the recording.
-            In a recording of an older release, added fields and corrected results are noted and do not fail.
+            Every step runs, and each difference is listed. In a recording of an older release, an added field or a \
+            reworded message of the control API is only noted.
             Exit codes: 0 every response matches, 1 one differs, 2 the recording is damaged or incomplete.
             """)
 
@@ -60,12 +61,12 @@ struct Replay: ParsableCommand {
             for line in Self.lines(verdict, recording, count) { Standard.output.write(PlainText.oneLine(line) + "\n") }
             if serves { try await Self.serve(server) } else { try await server.stop() }
         }
-        if verdict.failure != nil { throw CommandFailure.exit(1) }
+        if !verdict.differences.isEmpty { throw CommandFailure.exit(1) }
     }
 
     private func read() throws(CommandFailure) -> (Recording, JSON) {
         do {
-            let json = try InputFile(path: Environment.ofProcess.locate(file), kind: .recording).json()
+            let json = try InputFile(path: Environment.ofProcess.expandingHome(file), kind: .recording).json()
             return (try Recording(json), json)
         } catch {
             throw .cannotStart(error is RecordingError ? "cannot replay \(file): \(error)" : "\(error)")
@@ -109,31 +110,21 @@ struct Replay: ParsableCommand {
 
     private static func lines(_ verdict: ReplayVerdict, _ recording: Recording, _ count: Int) -> [String] {
         let notes = verdict.notes.map { "Note: \($0)" }
-        let release = recording.revision < Recording.revision ? "an older" : "a newer"
-        let origin = "The recording was made by \(release) release"
-        if let failure = verdict.failure {
-            let isOwn = recording.revision == Recording.revision
-            return notes + ["First difference at \(failure)"] + (isOwn ? [] : ["\(origin)."])
+        let differences = verdict.differences.enumerated().map { index, difference in
+            "\(index == 0 ? "First difference" : "Difference") at \(difference)"
         }
-        let reached = verdict.endedAfter ?? count
-        var gaps = verdict.unansweredWebhooks(inFirst: reached).map {
+        let gaps = verdict.unansweredWebhooks(inFirst: count).map {
             "The recording ends before the handler responded to \($0)."
         }
-        if case let prompts = verdict.uncomparedPrompts(inFirst: reached), prompts > 0 {
-            gaps.append(
-                "Not compared: \(counted(prompts, "prompt")), because an older release's recording keeps their results."
-            )
+        var result = "Replayed \(count) of \(counted(recording.stepCount, "step"))"
+        if differences.isEmpty {
+            result += notes.isEmpty ? ": every response matches." : ". The recording differs only as noted."
+        } else {
+            result += ": \(counted(differences.count, "difference"))."
         }
-        let unordered = [
-            (verdict.reorderedSteps, "the order of a sink's webhooks", "it varied"),
-            (verdict.stepsWithOtherResults, "the results of runs", "the order of webhooks at a scripted sink varied"),
-        ].filter { !$0.0.isEmpty }
-        for (steps, subject, reason) in unordered {
-            let place = (steps.count == 1 ? "step " : "steps ") + steps.map(String.init).joined(separator: ", ")
-            gaps.append("Not compared: \(subject) in \(place), because \(reason) in that release.")
+        if recording.release != mockServerVersion, !(notes + differences).isEmpty {
+            result += " It was recorded by \(recording.release), and this is \(mockServerVersion)."
         }
-        let replayed = "Replayed \(reached) of \(counted(recording.stepCount, "step"))"
-        if notes.isEmpty, unordered.isEmpty { return gaps + ["\(replayed): every response matches."] }
-        return notes + gaps + ["\(replayed). \(origin), and differs only as noted."]
+        return notes + differences + gaps + [result]
     }
 }

@@ -33,7 +33,7 @@ struct ReportCommand: ParsableCommand {
         let environment = Environment.ofProcess
         let isDryRun = try environment.isSet(dryRun, "dry-run")
         let destinations = try reports.destinations(environment, createsFolders: !isDryRun)
-        let inputs = try files.map { (path: $0, parts: try Self.parts(in: environment.locate($0))) }
+        let inputs = try files.map { (path: $0, parts: try Self.parts(in: environment.expandingHome($0))) }
         let named = inputs.flatMap(\.parts).compactMap { $0["api"]?.stringValue }.first
         let api = try verdict.api.given(environment) ?? named.flatMap(APIName.init(rawValue:)) ?? .standard
         var report = try LiveReport.emptyReport(of: api)

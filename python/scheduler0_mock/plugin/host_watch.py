@@ -40,7 +40,7 @@ class HostWatch:
     def _note_hosts(self, server: "Server") -> None:
         from ..errors import MockError
 
-        with suppress(MockError):  # The server has crashed, or is of an earlier release.
+        with suppress(MockError):  # The server has crashed.
             for row in server._control("GET", "webhook-hosts")["unlistedHosts"]:
                 run_report.note_host(self._config, row["host"], row["warning"])
 

@@ -84,8 +84,7 @@ class RunServers:
             self.own = None
             server.stop()
             if "--faults" in str(error):
-                subject = f"{FAULTS_VARIABLE} is passed as --faults, which needs scheduler0-mock 0.11.0 or later"
-                raise ServerError(f"{subject} and names of its catalogue: {error}") from None
+                raise ServerError(f"{FAULTS_VARIABLE} is passed as --faults: {error}") from None
             raise
 
     def _temporary_folder(self) -> str:

@@ -59,8 +59,6 @@ class WorldSetUp:
             own.world.call("PUT", f"faults/{quote(name, safe='')}", parameters)
         note_set_up(own.world, response["login"])
         run_report.note_warnings(config, response["warnings"])
-        if own.is_in_reports and "fail-on-unused" not in response["rules"] and is_on(option(config, "fail_on_unused")):
-            raise MockError(f"fail-on-unused needs scheduler0-mock 0.10.0 or later, and {self._server.url} is older")
         if response["rules"]:
             own.is_strict = True
 

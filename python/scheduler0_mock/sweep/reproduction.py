@@ -74,10 +74,7 @@ def _is_repeated(option: list[str]) -> bool:
 
 def _without_secrets(options: list[list[str]], planner: "World") -> list[list[str]]:
     """The command is printed, so it leaves out each option in which the server suspects a secret."""
-    try:
-        secret = planner.call("POST", "sweep/secrets", {"options": options})["secret"]
-    except Refused:  # A server before 0.4.0 cannot tell, so any value may be a secret.
-        secret = [len(each) > 1 or "=" in each[0] for each in options]
+    secret = planner.call("POST", "sweep/secrets", {"options": options})["secret"]
     return [each for each, is_secret in zip(options, secret) if not is_secret]
 
 

@@ -21,7 +21,7 @@ enum AISettings {
             members.add("model", stored?.model ?? stored?.activeModels.first?["model"]?.stringValue ?? "")
         }
         let models = stored?.activeModels ?? []
-        if !(models.isEmpty && request.api.hasAsObserved(.zeroDates)) { members.add("active_models", .array(models)) }
+        if !(models.isEmpty && request.has(.zeroDates)) { members.add("active_models", .array(models)) }
         for name in keyNames where stored?.keys[name] != nil { members.add(name, "•") }
         if let region = stored?.region, !region.isEmpty { members.add("bedrock_region", region) }
         members.add("date_created", orNull: stored?.dateCreated)

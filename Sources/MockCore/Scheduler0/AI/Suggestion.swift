@@ -28,9 +28,7 @@ enum Suggestion {
         let number = try request.api.raftIndex(request.db)
         let requestID = "req_" + request.api.identifiers.requestID(number)
         let api = request.api
-        let outcome = suggestSendTimes(
-            json, now: request.now, requestID: requestID, usesOldRules: !api.hasWidenedQuirks
-        ) { pointer in
+        let outcome = suggestSendTimes(json, now: request.now, requestID: requestID) { pointer in
             api.isOnElseReport(.strictTimeWindows, at: pointer, "the real server ignores all or part of this window")
         }
         switch outcome {

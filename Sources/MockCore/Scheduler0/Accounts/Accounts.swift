@@ -55,9 +55,7 @@ enum Accounts {
     /// Creates the System account if the seed had none. This happens only when it is needed, so that a world otherwise
     /// has exactly the accounts of its seed.
     static func provideSystemAccount(api: Scheduler0, db: Database) throws {
-        guard case .none = try level(of: systemID, db), !api.options.usesOldRule(.systemAccountStaysMissing) else {
-            return
-        }
+        guard case .none = try level(of: systemID, db) else { return }
         try api.engine.transaction(db) {
             let now = api.engine.clock.now
             _ = try insert(id: systemID, name: "System", executions: systemExecutionCount, at: now, api: api, db: db)

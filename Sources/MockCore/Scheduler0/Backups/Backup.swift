@@ -109,7 +109,7 @@ struct Backup {
         let writer = tasks.first { $0.id == writerID } ?? tasks.first { $0.fileName == restore.fileName } ?? tasks.first
         for (task, latest) in unfinished {
             let path = folder.url(task.file).path
-            if task.id == writer?.id || api.options.usesOldRule(.restoresForgetBackups) {
+            if task.id == writer?.id {
                 try db.run("UPDATE tasks SET state = 2, output = 'Backup completed' WHERE id = ?", [task.id])
             } else if let latest {
                 if latest.state.hasEnded { try queue.end(task, latest.state, output: latest.output) }

@@ -28,7 +28,6 @@ struct BackupNames {
     func used() throws -> Set<String> { try used(with: filesOfTasks()) }
 
     private func used(with filesOfTasks: [String]) throws -> Set<String> {
-        if api.options.usesOldRule(.restoresForgetBackups) { return [] }
         let remembered = try api.engine.counters(db).map(\.name).filter { $0.hasPrefix(Self.prefix) }
         let names = remembered.map { String($0.dropFirst(Self.prefix.count)) } + filesOfTasks
         return Set(names.filter { $0.hasPrefix("db-") })

@@ -52,9 +52,7 @@ enum Cluster {
             throw Problem.nodeToRemoveUnknown(id)
         }
         try request.db.run("DELETE FROM nodes WHERE id = ?", [id])
-        if id == Raft.ownID, !request.api.options.usesOldRule(.ownNodeStays) {
-            try request.raft.setOwnNodeRemoved(true)
-        }
+        if id == Raft.ownID { try request.raft.setOwnNodeRemoved(true) }
         return status("node removed")
     }
 

@@ -66,7 +66,7 @@ struct StoredCredential {
     func members(_ api: Scheduler0) -> ObjectBuilder {
         var members = ObjectBuilder(api.quirks)
         members.add("id", id)
-        if archived || !api.hasAsObserved(.zeroDates) { members.add("archived", archived) }
+        if archived || !api.quirks.contains(.zeroDates) { members.add("archived", archived) }
         members.add("apiKey", apiKey)
         members.add("dateCreated", dateCreated)
         members.add("accountId", accountID)

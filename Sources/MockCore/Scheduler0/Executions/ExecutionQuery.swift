@@ -86,7 +86,7 @@ struct ExecutionQuery {
 
     private static func date(_ request: Request, _ name: String) throws -> Instant? {
         guard let text = request.call.query(name) else { return nil }
-        guard let instant = Instant(rfc3339: GoTime.normalized(text, request.api.options)) else {
+        guard let instant = Instant(rfc3339: GoTime.normalized(text)) else {
             throw Problem.queryInvalid("\(name) (expected RFC3339)")
         }
         return instant

@@ -132,20 +132,16 @@ enum Executions {
         let active = try request.db.count(
             "SELECT COUNT(*) FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'", [account])
         let left = try Quota(api: request.api, db: request.db).remaining(account: account)
-        var rows: Int64 = 0
-        if request.api.hasObservedRules {
-            rows += try request.db.count("SELECT COUNT(*) FROM executions WHERE account_id = ?", [account])
-            rows += try unloggedLocalJobs(where: "account_id = ?", [account], request)
-        }
+        var rows = try request.db.count("SELECT COUNT(*) FROM executions WHERE account_id = ?", [account])
+        rows += try unloggedLocalJobs(where: "account_id = ?", [account], request)
         let message = "the real server sets the \(active) active jobs of the account inactive"
         // A warning is about the real server's count, which is never renewed.
         let deficit =
             request.has(.cleanupRetiresJobs) ? 0 : request.api.quirkState.fewerExecutions.count(account: account)
         guard account != Accounts.systemID, Int128(left) - Int128(deficit) > month - rows,
-            active > 0 || request.api.hasAsObserved(.cleanupRetiresJobs),
+            active > 0 || request.has(.cleanupRetiresJobs),
             request.api.isOnElseReport(.cleanupRetiresJobs, message)
         else { return }
-        try AccountJobs(api: request.api, db: request.db, account: account).deactivate(
-            markingAll: request.api.hasObservedRules)
+        try AccountJobs(api: request.api, db: request.db, account: account).deactivate(markingAll: true)
     }
 }

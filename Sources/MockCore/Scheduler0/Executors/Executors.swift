@@ -27,7 +27,7 @@ enum Executors {
             """, page.arguments(try request.accountID), StoredExecutor.init)
         for row in rows { noteRead(of: row.id, request.api) }
         let items = rows.map { $0.members(request.api).json }
-        guard request.api.hasAsObserved(.emptyExecutorListIsShort) else {
+        guard request.has(.emptyExecutorListIsShort) else {
             return page.response(total: total, plural: "executors", items)
         }
         let all: JSONObject = [
@@ -44,7 +44,7 @@ enum Executors {
                 total, request, plural: "executors", columns: orderColumns, index: ListIndex.executors(by:))
         } catch let problem as Problem {
             let isOfOrder = problem == .unknownOrderColumn || problem == .unknownOrderDirection
-            guard isOfOrder || !request.api.hasObservedRules else { throw problem }
+            guard isOfOrder else { throw problem }
             try request.api.refuse(.executorListErrorsAreServerErrors, .executorListFailed(problem.message))
             throw problem
         }
@@ -125,7 +125,7 @@ enum Executors {
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
-            if body.type.isEmpty, request.api.hasObservedRules {
+            if body.type.isEmpty {
                 try request.api.refuse(.executorUpdateNeedsType, .executorTypeInvalid, at: "/type")
                 // The real server does not get further, so its 200 must not be predicted as well.
                 if request.api.expects(.executorUpdateNeedsType), !request.has(.unknownExecutorIsZero) {
@@ -209,7 +209,7 @@ enum Executors {
             return try request.deleteAgain(id, from: "executors", else: .executorDeleteUnknown)
         }
         // Observed: observed 9 (F4).
-        if request.has(.unknownExecutorIsZero), request.api.hasWidenedQuirks {
+        if request.has(.unknownExecutorIsZero) {
             try request.db.run("UPDATE executors SET date_modified = ? WHERE id = ?", [request.now, id])
         }
         try request.db.run(

@@ -18,10 +18,10 @@ enum TestInvocation {
         }
         if executor.type == .local { throw Problem.localExecutorNotInvocable }
         let age = try age(fields)
-        let executionTime = try fields.date("executionTime", in: .utc, request.api.options) ?? request.now
+        let executionTime = try fields.date("executionTime", in: .utc) ?? request.now
         var job = try job(fields, request, executor: id)
         let isBare = request.api.markTriggered(.testJobsAreBare)
-        if isBare, request.api.hasWidenedQuirks { job.executorID = id }
+        if isBare { job.executorID = id }
         let past = age.map { (isBare ? request.now : executionTime) - $0 }
         job.dateCreated = past ?? request.now
         let quirks = request.api.quirks
@@ -80,8 +80,8 @@ enum TestInvocation {
         let zone = Zone(identifier: body.timezone ?? "UTC") ?? .utc
         var values = JobValues(unchecked: body)
         values.executorID = body.executorID ?? executor
-        values.startDate = try given.date("startDate", in: zone, request.api.options)
-        values.endDate = try given.date("endDate", in: zone, request.api.options)
+        values.startDate = try given.date("startDate", in: zone)
+        values.endDate = try given.date("endDate", in: zone)
         values.timezone = body.timezone ?? "UTC"
         values.retryMax = body.retryMax ?? 0
         return StoredJob(

@@ -4,6 +4,12 @@ import Scheduler0MockSecrets
 import Scheduler0MockUserInput
 import WireJSON
 
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
 /// Makes the data of another person's job: the same shape and forms, with values that identify someone else.
 ///
 /// Masking cannot recognise a secret that was altered or has lost its name. So the data's secrets are replaced first,
@@ -29,7 +35,7 @@ struct OtherJobData {
         let text = secret.value
         // A time is left as it is. It keeps its field's name, so masking still recognises it.
         if isTime(text) { return nil }
-        if UUIDText.matches(text.utf8) { return blankUUID }
+        if UUID(uuidString: String(text)) != nil { return blankUUID }
         if let scheme = scheme(of: text) { return "\(scheme)://other.invalid/" }
         return secret.isAddress ? "other@example.com" : String(repeating: "1", count: text.utf8.count)
     }
@@ -77,7 +83,7 @@ struct OtherJobData {
         let rest = token.dropFirst(label.count)
         let kept = rest.count >= (rest.contains(where: \.isLetter) ? shortestGeneratedID : 7) ? label : ""
         var blank = Array(kept) + token.dropFirst(kept.count).map { $0 == "-" ? $0 : "0" }
-        if UUIDText.matches(uuid.utf8), let version = uuid.dropFirst(14).first, version != "0" {
+        if UUID(uuidString: String(uuid)) != nil, let version = uuid.dropFirst(14).first, version != "0" {
             let start = blank.count - uuid.count
             (blank[start + 14], blank[start + 19]) = (version, "8")
         }

@@ -30,7 +30,7 @@ struct OtherJobs {
 
     fileprivate static let author: JSON = "someone-else"
     fileprivate static let firstID: Int64 = 9_000_001
-    /// Under `OldRule.accountsShareOtherJobs`, all accounts share one state, which is stored under this key.
+    /// The key of a state that names no account.
     fileprivate static let anyAccount: Int64 = 0
 
     /// How many of the account's latest jobs are searched for secrets.
@@ -38,13 +38,10 @@ struct OtherJobs {
 
     let request: Request
 
-    private var account: Int64 {
-        request.api.options.usesOldRule(.accountsShareOtherJobs)
-            ? Self.anyAccount : request.account?.id ?? Self.anyAccount
-    }
+    private var account: Int64 { request.account?.id ?? Self.anyAccount }
 
     private var state: State {
-        get { request.api.quirkState.otherJobs[account] ?? State() }
+        get { request.api.quirkState.otherJobs[account] ?? request.api.quirkState.otherJobs[Self.anyAccount] ?? State() }
         nonmutating set { request.api.quirkState.otherJobs[account] = newValue }
     }
 

@@ -51,15 +51,14 @@ struct JobChange {
 
     /// The whole job after the change, not yet validated.
     func merged() -> JobBody {
-        func text(_ date: WrittenDate?) -> String? { api.hasObservedRules ? date?.text : date?.instant.rfc3339() }
         var merged = body
         merged.executorID = body.executorID ?? stored.executorID
         merged.spec = body.spec ?? (stored.spec.isEmpty ? nil : stored.spec)
         merged.data = body.data ?? stored.data
         // The real server has stored the time of creation, in `Z`. Observed: observed 9 (F1).
-        let created = api.quirks.contains(.firstRunAtOnce) && api.hasWidenedQuirks ? stored.dateCreated.rfc3339() : nil
-        merged.startDate = body.startDate ?? text(stored.writtenStart) ?? created
-        merged.endDate = body.endDate ?? text(stored.writtenEnd)
+        let created = api.quirks.contains(.firstRunAtOnce) ? stored.dateCreated.rfc3339() : nil
+        merged.startDate = body.startDate ?? stored.writtenStart?.text ?? created
+        merged.endDate = body.endDate ?? stored.writtenEnd?.text
         merged.timezoneOffset = body.timezoneOffset ?? (body.timezone == nil ? stored.timezoneOffset : nil)
         merged.timezone = body.timezone ?? stored.timezone
         merged.retryMax = body.retryMax ?? stored.retryMax

@@ -7,12 +7,11 @@ struct JobDates {
     let zone: Zone
     /// The JSON pointer of the job.
     let place: String
-    let isNew: Bool
     /// Nil if the dates do not come from a client of the API.
     let returned: ReturnedDates?
 
     func read(_ given: String?, _ name: String, isSent: Bool) throws -> WrittenDate? {
-        guard let text = given.map({ GoTime.normalized($0, api.options) }),
+        guard let text = given.map(GoTime.normalized),
             let instant = try Fields.date(text, field: "Job.\(name)", in: zone)
         else { return nil }
         let pointer = "\(place)/\(name)"
@@ -45,26 +44,20 @@ struct JobDates {
 
     /// The text to store beside a date's instant. Without one, the date has the offset of the job's time zone.
     func storedText(of date: WrittenDate?) -> String? {
-        guard let date, api.hasObservedRules else { return nil }
+        guard let date else { return nil }
         // Lists are sorted by the text under this quirk.
         if !date.isPlain, api.markTriggered(.datesKeepOffset) { return date.text }
         return date == WrittenDate(date.instant, in: zone) ? nil : date.text
     }
 
     private func readZulu(_ date: WrittenDate, at pointer: String) -> WrittenDate {
-        let local = api.hasObservedRules ? date.readAsLocal(in: zone) : readAsLocalByOldRule(date.instant)
-        let isMoved = api.hasObservedRules || isNew || date.instant > api.engine.clock.now
+        let local = date.readAsLocal(in: zone)
         let message = "the real server reads \(date.instant) as local time: \(local.instant)"
-        if isMoved, local.instant != date.instant, api.isOnElseReport(.zuluDatesAreLocal, at: pointer, message) {
+        if local.instant != date.instant, api.isOnElseReport(.zuluDatesAreLocal, at: pointer, message) {
             return local
         }
         // The real server moves a date only once, so a later PUT must not report it again.
         return api.quirks.contains(.datesKeepOffset) ? date : date.converted(to: zone)
     }
 
-    private func readAsLocalByOldRule(_ instant: Instant) -> WrittenDate {
-        switch zone.resolve(Zone.utc.civil(at: instant)) {
-        case .unique(let local), .overlap(let local, _), .gap(let local): WrittenDate(local, in: zone)
-        }
-    }
 }

@@ -25,9 +25,7 @@ struct JobOwners {
         let accepts = "the real server accepts the deleted executor \(id)"
         guard let executor,
             executor.deletedBy == nil
-                || request.api.hasWidenedQuirks
-                    && request.api.isOnElseReport(
-                        .deletedOwnersAccepted, when: .status(200), at: "/executorId", accepts)
+                || request.api.isOnElseReport(.deletedOwnersAccepted, when: .status(200), at: "/executorId", accepts)
         else { throw Problem.jobUpdateExecutorForeign }
     }
 

@@ -56,7 +56,7 @@ struct JobRules {
             try api.refuse(.executorRequired, .jobExecutorRequired, at: "\(sent.place)/executorId")
         }
         try check(data: body.data ?? "")
-        let dates = JobDates(api: api, zone: zone, place: sent.place, isNew: sent.isNew, returned: returnedDates)
+        let dates = JobDates(api: api, zone: zone, place: sent.place, returned: returnedDates)
         let start = try dates.read(body.startDate, "startDate", isSent: sent.body.startDate != nil)
         let end = try dates.read(body.endDate, "endDate", isSent: sent.body.endDate != nil)
         if body.spec == nil, start == nil { throw Problem.jobNeedsSpecOrStart }

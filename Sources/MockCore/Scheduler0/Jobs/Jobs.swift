@@ -222,7 +222,7 @@ enum Jobs {
     /// Inferred: a job that a PUT brings back is therefore active, even if it was paused.
     private static func remove(_ id: Int64, by deletedBy: String, status: String = "active", _ request: Request) throws
     {
-        if [.deletedJobsReadable, .deletedJobsComeBack].contains(where: request.api.hasAsObserved) {
+        if [.deletedJobsReadable, .deletedJobsComeBack].contains(where: request.has) {
             try request.db.run("UPDATE jobs SET status = ?, date_modified = ? WHERE id = ?", [status, request.now, id])
         }
         try request.db.run(

@@ -78,7 +78,7 @@ struct ListPage {
     /// Jobs are sorted by the dates that they show.
     private static func sortKey(_ column: String, _ api: Scheduler0) -> String {
         guard let text = ["start_date": "start_text", "end_date": "end_text"][column] else { return column }
-        let hasDefault = column == "start_date" && api.hasAsObserved(.firstRunAtOnce)
+        let hasDefault = column == "start_date" && api.quirks.contains(.firstRunAtOnce)
         let instant = hasDefault ? "COALESCE(start_date, date_created)" : column
         return api.quirks.contains(.datesKeepOffset) ? WrittenDate.sortKey(text: text, instant: instant) : instant
     }

@@ -47,7 +47,7 @@ struct LocalExecutionReport {
     /// An invalid time is treated as unset, as on the real server, which reads it with Go's layout for RFC 3339.
     private static func time(_ text: String?, at pointer: String, _ api: Scheduler0) -> Instant? {
         guard let text, !text.isEmpty, !text.hasPrefix("0001-01-01") else { return nil }
-        let instant = try? Fields.date(GoTime.normalized(text, api.options), field: "time", in: .utc)
+        let instant = try? Fields.date(GoTime.normalized(text), field: "time", in: .utc)
         if (try? GoTime.validate(text)) != nil { return instant }
         let message = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
         return api.isOnElseReport(.reportTimesNeedOffset, at: pointer, message) ? nil : instant

@@ -26,7 +26,7 @@ enum LocalExecutors {
     /// even check their types. Observed: observed 9 (F7).
     private static func withoutIgnored(_ fields: Fields, _ api: Scheduler0) throws -> Fields {
         let message = "the real server ignores the description and the tags of a registration, whatever their type"
-        guard (try? (fields.string("description"), fields.strings("tags"))) == nil, api.hasWidenedQuirks,
+        guard (try? (fields.string("description"), fields.strings("tags"))) == nil,
             api.isOnElseReport(.strictJobDecoding, when: .status(201), message)
         else { return fields }
         let used = fields.object.filter { !["description", "tags"].contains($0.key.lowercased()) }
@@ -136,7 +136,7 @@ enum LocalExecutors {
             let job = try StoredJob.find(report.jobID, account: request.accountID, in: request.db)
         else { return }
         try CrashWarnings(api: request.api, db: request.db).report(report, of: job, from: executor)
-        guard job.executorID == executor || request.api.options.usesOldRule(.reportsChangeAnyJob) else { return }
+        guard job.executorID == executor else { return }
         try ReportedResult(report: report, outcome: outcome, job: job, request: request).apply()
     }
 }

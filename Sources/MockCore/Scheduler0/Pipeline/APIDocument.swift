@@ -1,16 +1,16 @@
-public import OpenAPIContract
+package import OpenAPIContract
 import WireJSON
 
 /// Scheduler0's OpenAPI document, which is compiled into the binary and parsed once.
-public struct APIDocument: Sendable {
+package struct APIDocument: Sendable {
     /// The exact contents of `openapi.json`.
-    public var bytes: [UInt8] { Embedded.openapi }
-    public let contract: OpenAPIDocument
+    package var bytes: [UInt8] { Embedded.openapi }
+    package let contract: OpenAPIDocument
     /// The document's operations with their handlers. They are bound once, and all worlds share them.
     let routes: Routes
 
     /// The document compiled into this binary.
-    public static let builtIn = Result { try APIDocument() }
+    package static let builtIn = Result { try APIDocument() }
 
     private init() throws {
         contract = try OpenAPIDocument(proven: try JSON.parse(Embedded.openapi))
@@ -37,12 +37,10 @@ extension APIDocument {
         }
         let content = response["content"]?["application/json"]
         var candidates = (content?["examples"]?.objectValue ?? [:]).compactMap { resolved($0.value) }
-        if !api.options.usesOldRule(.examplesIgnoreProfile) {
-            let ofServer = candidates.filter { $0["summary"] == "profile server" }
+        let ofServer = candidates.filter { $0["summary"] == "profile server" }
             let others = candidates.filter { $0["summary"] != "profile server" }
             // A status that only the real server returns has no other example.
             candidates = api.quirks.contains(.errorObjects) || others.isEmpty ? ofServer + others : others
-        }
         let examples = candidates.compactMap { $0["value"] }
         return content?["example"] ?? examples.first { $0["data"]?.objectValue != nil } ?? examples.first
     }

@@ -89,9 +89,9 @@ struct Fields {
     /// are what Go clients send for an unset date.
     ///
     /// Documented: product decisions, Dates in requests.
-    func date(_ key: String, in zone: Zone, _ options: WorldOptions) throws -> Instant? {
+    func date(_ key: String, in zone: Zone) throws -> Instant? {
         guard let text = try string(key) else { return nil }
-        return try Self.date(GoTime.normalized(text, options), field: key, in: zone)
+        return try Self.date(GoTime.normalized(text), field: key, in: zone)
     }
 
     static func date(_ text: String, field: String, in zone: Zone) throws -> Instant? {

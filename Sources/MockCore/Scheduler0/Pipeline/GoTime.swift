@@ -13,8 +13,8 @@ struct GoTime {
 
     /// Go also reads a decimal comma, any number of decimals, an hour of one digit, and an offset of up to 24:60. This
     /// rewrites such a time as RFC 3339, and returns any other text as it is.
-    static func normalized(_ text: String, _ options: WorldOptions) -> String {
-        guard Instant(rfc3339: text) == nil, !options.usesOldRule(.noLenientGoTimes) else { return text }
+    static func normalized(_ text: String) -> String {
+        guard Instant(rfc3339: text) == nil else { return text }
         var parser = GoTime(text: text, rest: Array(text.utf8)[...])
         guard let time = try? parser.parse(), let midnight = Instant(rfc3339: "\(text.prefix(10))T00:00:00Z") else {
             return text

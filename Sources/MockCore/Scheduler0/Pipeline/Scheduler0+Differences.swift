@@ -27,14 +27,6 @@ extension Scheduler0 {
     /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.
     func expects(_ quirk: Quirk) -> Bool { differences.switches[quirk.name] != false }
 
-    /// This is false only in the replay of an older recording: see `OldRule.quirksAsRead`.
-    var hasObservedRules: Bool { !options.usesOldRule(.quirksAsRead) }
-
-    /// Whether the quirk is on, for a part of it that earlier releases lacked.
-    func hasAsObserved(_ quirk: Quirk) -> Bool { quirks.contains(quirk) && hasObservedRules }
-
-    /// This is false only in the replay of an older recording: see `OldRule.quirksAsFirstRecorded`.
-    var hasWidenedQuirks: Bool { !options.usesOldRule(.quirksAsFirstRecorded) }
 
     /// Builds the error response, and records the quirks that change its format as triggered.
     func response(to problem: Problem) -> HTTPResponse {

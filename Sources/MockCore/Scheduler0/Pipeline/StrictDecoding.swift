@@ -23,14 +23,12 @@ struct StrictDecoding {
 
     /// The real server returns these errors with 400.
     func check(project fields: Fields) throws {
-        guard api.hasWidenedQuirks else { return }
         try check(fields, texts: ["name", "createdBy", "modifiedBy", "deletedBy"]) { problem in
             api.expects(.projectSyntaxIsBadRequest) ? .projectBodyInvalid(problem.message) : problem
         }
     }
 
     func check(credential fields: Fields) throws {
-        guard api.hasWidenedQuirks else { return }
         try check(
             fields, dates: ["expiresAt"], texts: ["apiKey", "createdBy", "modifiedBy", "deletedBy", "archivedBy"])
         do { _ = try (fields.strings("scopes"), fields.int("expiresInSeconds")) } catch let problem as Problem {
@@ -39,21 +37,19 @@ struct StrictDecoding {
     }
 
     func check(executor fields: Fields) throws {
-        guard !api.options.usesOldRule(.fewerStrictBodies) else { return }
         try check(fields, texts: ["createdBy", "modifiedBy", "deletedBy"])
     }
 
     /// Inferred: the real server's errors name the row's type, and their status is 400.
     func check(newAccount fields: Fields) throws {
-        guard !api.options.usesOldRule(.fewerStrictBodies) else { return }
         try check(fields, ids: ["id"], texts: []) { $0.status == 400 ? $0 : Problem(400, $0.message) }
     }
 
     func check(testInvocation fields: Fields) throws {
-        if let job = fields.value("job"), job.objectValue != nil, api.hasWidenedQuirks {
+        if let job = fields.value("job"), job.objectValue != nil {
             try check(job: Fields(job, structName: "Job"), at: "/job")
         }
-        guard !api.options.usesOldRule(.fewerStrictBodies), let time = fields.value("executionTime"),
+        guard let time = fields.value("executionTime"),
             let (quirk, problem) = fault(inDate: time, "executionTime")
         else { return }
         try api.refuse(quirk, problem, at: "/executionTime")

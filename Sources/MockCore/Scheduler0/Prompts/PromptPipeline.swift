@@ -55,8 +55,7 @@ struct PromptPipeline {
         let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
         let explain = request.call.header("X-Mock-Explain") == "1"
         let scripted = request.api.prompts.outcome(body.prompt, timezone: body.timezone, in: request.api.engine)
-        let outcome = try scripted ?? engine.generate(body, now: now(), explain: explain)
-        switch scripted ?? request.call.recordedPrompt?.outcome(of: body, today: outcome) ?? outcome {
+        switch try scripted ?? engine.generate(body, now: now(), explain: explain) {
         case .refused(let classified):
             // Read in source: server-behaviour 10.6.
             try PromptLog.add(

@@ -1,14 +1,14 @@
-public import CivilTime
+package import CivilTime
 import ScheduleLanguage
-public import WireJSON
+package import WireJSON
 
 /// The output of the `prompt` command, which runs the schedule generator without an account, a quota or a log.
-public struct PromptPreview: Sendable {
+package struct PromptPreview: Sendable {
     /// The job configurations as `POST /prompt` returns them, or the object of its 422 response.
-    public let json: JSON
-    public let isRefused: Bool
+    package let json: JSON
+    package let isRefused: Bool
 
-    public init(text: String, zone: Zone, now: Instant, explain: Bool) {
+    package init(text: String, zone: Zone, now: Instant, explain: Bool) {
         let request = ScheduleRequest(
             prompt: text, purposes: [], events: [], recipients: [], channels: [], zone: zone, now: now,
             explain: explain)

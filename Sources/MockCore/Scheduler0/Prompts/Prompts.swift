@@ -54,7 +54,7 @@ enum Prompts {
         let classified =
             switch request.api.prompts.outcome(prompt, timezone: "UTC", in: request.api.engine) {
             case .jobs(_, let scripted), .refused(let scripted): scripted
-            case nil: request.call.recordedPrompt?.classification(of: prompt) ?? PromptEngine.classified(prompt)
+            case nil: PromptEngine.classified(prompt)
             }
         try PromptLog.add(
             PromptLog.Entry(kind: .classify, prompt: prompt, output: classified.json.text, status: "success"), request)

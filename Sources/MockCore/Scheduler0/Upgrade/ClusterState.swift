@@ -1,9 +1,9 @@
-import WireJSON
+package import WireJSON
 
 /// The first release's cluster state, such as `{"state": "no_leader"}`. Each state is now a fault.
-enum ClusterState {
+package enum ClusterState {
     /// Converts a state to its fault, as a row of `GET /__admin/faults`. Returns nil for `ready`, which needs no fault.
-    static func fault(for setting: JSON) -> JSON? {
+    package static func fault(for setting: JSON) -> JSON? {
         guard let state = setting["state"]?.stringValue, state != "ready" else { return nil }
         var row: JSONObject = ["name": .string(state.replacing("_", with: "-"))]
         if state == "follower", let leader = setting["leader"]?.stringValue, !leader.isEmpty {
@@ -14,16 +14,4 @@ enum ClusterState {
         return .object(row)
     }
 
-    /// The state that a fault stands for, if there is one.
-    static func setting(for fault: ActiveFault) -> JSON? {
-        guard let effect = fault.effect as? AdmissionFault else { return nil }
-        switch effect {
-        case .starting: return ["state": "starting"]
-        case .leaderNotReady, .leaderChange: return ["state": "leader_not_ready"]
-        case .noLeader: return ["state": "no_leader"]
-        case .follower(let leader): return ["state": "follower", "leader": .string(leader)]
-        case .writeFailure: return ["state": "write_failure"]
-        case .keyRevoked: return .none
-        }
-    }
 }

@@ -73,15 +73,15 @@ extension Remote {
         let pending: [PendingWebhook]
         let held: [HeldOutcome]
 
+        static let none = OpenWebhooks()
+
+        private init() { (pending, held) = ([], []) }
+
         init(from field: ResponseField) throws {
             pending = try field.required("pending")
             held = try field.optional("held") ?? []
         }
 
-        init() {
-            pending = []
-            held = []
-        }
     }
 
     /// A webhook that its receiver is still handling.

@@ -3,9 +3,8 @@ import WireJSON
 
 /// The namespace of the control API's responses, as far as the commands read them.
 ///
-/// The server may be of another release. So a field that an earlier release lacks is optional, unknown fields are
-/// ignored, and a state or a reason is a string instead of an enum. A type that `--json` prints keeps its `json`, so
-/// that a newer server's fields pass through in their order, which `Decodable` could not do.
+/// A type that `--json` prints keeps its `json`, so that all its fields pass through in their order, which `Decodable`
+/// could not do.
 enum Remote {}
 
 /// A type that can be decoded from a response of the control API, or from a part of one.
@@ -37,7 +36,7 @@ struct ResponseField {
         let place = pointer.isEmpty ? "the body" : PlainText.oneLine(pointer)
         let problem = json.isNull ? "is missing" : "is not \(expected)"
         throw CommandFailure.cannotStart(
-            "cannot read \(source): \(place) \(problem); use the same release of scheduler0-mock as the server")
+            "cannot read \(source): \(place) \(problem)")
     }
 
     fileprivate func child(_ name: String, _ value: JSON) -> ResponseField {

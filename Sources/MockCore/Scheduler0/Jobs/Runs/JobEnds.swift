@@ -15,7 +15,7 @@ struct JobEnds {
     /// Returns whether the job is inactive now.
     @discardableResult
     func end(job id: Int64, recursUntil end: Instant?) throws -> Bool {
-        if let end, end > api.engine.clock.now, !api.options.usesOldRule(.jobsEndWithTheirLastRun) {
+        if let end, end > api.engine.clock.now {
             try timers.set(Self.timer, subject: id, at: end)
             return false
         }

@@ -29,18 +29,18 @@ struct JobOutlook {
         if job.status == .inactive { return "inactive" }
         // A local executor's one-time job is unplanned between its time and its report.
         let isHandedOver = try schedule?.dueAt == nil && job.spec.isEmpty && planner.isLocal(executor: job.executorID)
-        if isHandedOver, !api.options.usesOldRule(.workersReportsUnnoticed) { return Self.awaitsReport }
+        if isHandedOver { return Self.awaitsReport }
         if let executor = job.executorID, try isWithoutLease(executor) { return "no_lease" }
         guard schedule?.dueAt == nil else { return nil }
         // A recurring job that is active and has dates left is unplanned only if it left the queue while it was paused.
-        return isHandedOver ? "ended" : Quirk.idleJobsStayIdle.name
+        return Quirk.idleJobsStayIdle.name
     }
 
     /// A one-time job whose run has failed for want of a lease stays in the pull until it is reported.
     private func awaitsLateReport(_ schedule: Schedules.Entry?) throws -> Bool {
         guard job.status == .active, schedule?.lastOutcome == .failure,
             job.endDate ?? WorldClock.end >= api.engine.clock.now,
-            !api.quirks.contains(.reportedJobsStayActive), !api.options.usesOldRule(.workersReportsUnnoticed)
+            !api.quirks.contains(.reportedJobsStayActive)
         else { return false }
         return try Planner(api: api, db: db).isLocal(executor: job.executorID)
     }

@@ -46,7 +46,7 @@ extension JobRuns {
     func retire(_ run: Run<Job>) throws {
         if run.job.executorType == .local {
             // A one-time job stays active, and so can be pulled, until its run is reported.
-            if run.job.spec.isEmpty || api.hasObservedRules && api.markTriggered(.reportedJobsStayActive) { return }
+            if run.job.spec.isEmpty || api.markTriggered(.reportedJobsStayActive) { return }
         } else if run.job.isActive, !rules.runsAfterEnd {
             try reportRunAfterEnd(run)
         }

@@ -98,7 +98,6 @@ final class JobRuns: JobSource {
     private func shownStart(of job: Job, text: String?, created: Instant) -> String {
         let zone = timetable(of: job).zone
         let start = text.flatMap(WrittenDate.init) ?? job.start.map { WrittenDate($0, in: zone) }
-        guard api.hasWidenedQuirks else { return start?.text ?? created.rfc3339() }
         return (start?.converted(to: zone) ?? WrittenDate(created, in: zone)).text
     }
 
@@ -151,7 +150,7 @@ final class JobRuns: JobSource {
 
     func planned(until limit: Instant) throws -> [Run<Job>] {
         // Under `idle-jobs-stay-idle` a paused job is still in the queue, but will not run.
-        try selection.planned(until: limit, db, run).filter { $0.job.isActive || !api.hasWidenedQuirks }
+        try selection.planned(until: limit, db, run).filter(\.job.isActive)
     }
 
     // MARK: Deciding
@@ -227,7 +226,7 @@ final class JobRuns: JobSource {
 
     /// A report can come before its run, for example if a fault has postponed the run but the worker was on time.
     private func reportedOutcome(of run: Run<Job>) -> Outcome? {
-        guard let reported = run.lastRun, !api.options.usesOldRule(.reportsAreOnlyAdded) else { return nil }
+        guard let reported = run.lastRun else { return nil }
         return reported >= run.runAt && reported <= run.attemptAt ? run.lastOutcome : nil
     }
 

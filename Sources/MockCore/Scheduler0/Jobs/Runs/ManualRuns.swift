@@ -19,13 +19,11 @@ struct ManualRuns {
     /// The run that a webhook of this one names as the previous.
     func previous(of run: Run<JobRuns.Job>) throws -> Previous {
         let finished = Previous(at: run.lastRun, outcome: run.lastOutcome)
-        guard isEnabled else { return finished }
         let scheduled = run.isManual ? try lastScheduledRun(of: run.jobID) : finished
         return try manualRun(of: run.jobID, after: scheduled.at) ?? scheduled
     }
 
     func begin(_ run: Run<JobRuns.Job>) throws {
-        guard isEnabled else { return }
         let scheduled = try lastScheduledRun(of: run.jobID).at
         let sharesInstant = try latestRun(of: run.jobID, since: scheduled) == run.runAt
         // Only a scheduled run that is under way still needs the row before it.
@@ -46,7 +44,6 @@ struct ManualRuns {
 
     /// Says so if a manual run of the job would now have the instant of another run.
     func hint(job: Int64) throws -> String? {
-        guard isEnabled else { return nil }
         let scheduled = try lastScheduledRun(of: job).at
         guard try latestRun(of: job, since: scheduled) == api.engine.clock.now else { return nil }
         return "job \(job) has already run at this instant, so this run and the next one have the same "
@@ -54,7 +51,6 @@ struct ManualRuns {
             + "Next time, advance the clock by a second before a manual run"
     }
 
-    private var isEnabled: Bool { !api.options.usesOldRule(.manualRunsAreNotPrevious) }
 
     private func lastScheduledRun(of job: Int64) throws -> Previous {
         let entry = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job)

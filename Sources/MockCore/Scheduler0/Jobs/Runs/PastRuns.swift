@@ -25,16 +25,12 @@ struct PastRuns {
             lastID = row[.id]
             // A result that has no run time is placed at the time when it was reported.
             let time: Instant? = row[.lastExecution]
-            if time == nil, options.usesOldRule(.reportsAreOnlyAdded) { return }
             let job: Int64 = row[.jobID]
             let logged: Instant = row[.dateCreated]
             let succeeded = row[.state] as Int64 == Outcome.success.rawValue
             let entry = PastRun(at: time ?? logged, succeeded: succeeded, attempts: 1)
             let isReported = (row[.uniqueID] as String?) != nil
-            let isNew =
-                try options.usesOldRule(.runsOfOneInstantMerge)
-                ? Self.addByOldRule(entry, to: &jobs[job, default: []])
-                : Self.add(entry, to: &jobs[job, default: []]) {
+            let isNew = try Self.add(entry, to: &jobs[job, default: []]) {
                     // A first attempt, even of a manual run, is logged at the instant of its run.
                     try isReported || logged != entry.at || Self.retriesAtOnce(job, db, options)
                 }
@@ -71,14 +67,6 @@ struct PastRuns {
         return true
     }
 
-    private static func addByOldRule(_ entry: PastRun, to runs: inout [PastRun]) -> Bool {
-        guard let last = runs.last, last.at == entry.at, !last.succeeded else {
-            runs.insert(entry, at: firstIndex(in: runs, from: entry.at))
-            return true
-        }
-        runs[runs.count - 1].addAttempt(succeeded: entry.succeeded)
-        return false
-    }
 
     private mutating func forgetOldest() {
         for (job, runs) in jobs { jobs[job] = Array(runs.suffix((runs.count + 1) / 2)) }

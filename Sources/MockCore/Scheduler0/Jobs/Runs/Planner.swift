@@ -37,7 +37,7 @@ struct Planner {
         if api.mustHold(job) { return try api.hold([id], db) }
         let next = firstRun(of: job)
         // On the real server, a change never plans a first run.
-        let replans = !api.hasObservedRules || !api.expects(.plannedRunStays) || !api.expects(.idleJobsStayIdle)
+        let replans = !api.expects(.plannedRunStays) || !api.expects(.idleJobsStayIdle)
         reportDifferences(of: job, next: next, ofFirstRun: replans)
         guard let old = try schedules.find(job: id), !old.hasBegun else { return try plan(job: id) }
         guard job.status == .active else {
@@ -58,7 +58,7 @@ struct Planner {
     /// Whether a queued run stays although the changed job would next run at `next`.
     private func keeps(_ queued: Instant, of job: StoredJob, next: Instant?) throws -> Bool {
         guard let next else {
-            guard job.endDate != nil, api.hasObservedRules else { return false }
+            guard job.endDate != nil else { return false }
             if try isLocal(executor: job.executorID) { return api.markTriggered(.reportedJobsStayActive) }
             return try RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: queued)
         }
@@ -69,7 +69,7 @@ struct Planner {
     /// Whether an active job without a queued run stays as it is.
     private func staysIdle(_ job: StoredJob, _ old: Schedules.Entry, next: Instant?) throws -> Bool {
         guard let next else {
-            guard api.hasObservedRules, !timetable(of: job).isImpossible else { return false }
+            guard !timetable(of: job).isImpossible else { return false }
             if !api.quirks.contains(.idleJobsStayIdle), lateRun(of: job) != nil { return false }
             return api.isOnElseReport(.idleJobsStayIdle, "on the real server the job stays active without a next run")
         }
@@ -88,9 +88,7 @@ struct Planner {
 
     /// The real server drops a local executor's job from its queue when it is due. Observed: observed 7 (J14).
     func leftLocalExecutor(job id: Int64) throws {
-        guard api.hasObservedRules, let old = try schedules.find(job: id), old.version > 1, !old.hasBegun else {
-            return
-        }
+        guard let old = try schedules.find(job: id), old.version > 1, !old.hasBegun else { return }
         let plans = try db.count(
             "SELECT COUNT(*) FROM executions WHERE job_id = ? AND version = ? AND unique_id IS NULL", [id, old.version])
         let message = "the real server does not run the job again: it left the queue while its executor was local"

@@ -16,7 +16,7 @@ struct ReportedResult {
 
     /// Call this after the report's row has been logged.
     func apply() throws {
-        if !api.options.usesOldRule(.reportsAreOnlyAdded) { try giveToItsRun() }
+        try giveToItsRun()
         // A report without a time is dated now. It is not recorded while a run of the job is awaited, because a
         // repeated report would be mistaken for that run's result.
         if report.lastExecution == nil, api.engine.awaitedRuns.contains(where: { $0.job == job.id }) { return }
@@ -33,7 +33,7 @@ struct ReportedResult {
         if try isRepeated() { return }
         if let failure = try leaseFailure() {
             try db.run("DELETE FROM executions WHERE id = ?", [failure.id])
-            if !api.options.usesOldRule(.workersReportsUnnoticed) { try noteReplacement(of: failure) }
+            try noteReplacement(of: failure)
             api.pastRuns = PastRuns()
         } else if try !api.engine.awaitedRuns.isEmpty && !isOfEarlierRun() {
             try api.engine.endAwaitedRun(of: job.id, outcome, JobRuns(api: api, db: db), db)

@@ -16,7 +16,7 @@ extension RunRules {
     init(_ api: Scheduler0) {
         let quirks = api.quirks
         guard !quirks.isEmpty else { return }
-        ignoresChangedStart = api.hasAsObserved(.plannedRunStays)
+        ignoresChangedStart = api.quirks.contains(.plannedRunStays)
         runsAfterEnd = quirks.contains(.runsAfterEndDate)
         retriesAttempts = quirks.contains(.retriesOfRetries)
         keepsRequest = quirks.contains(.attemptsKeepTheirRequest)
@@ -24,6 +24,6 @@ extension RunRules {
         chargesAfterAttempt = quirks.contains(.quotaCheckedAfterAttempt)
         logsOffsets = quirks.contains(.datesKeepOffset)
         logsStartDate = quirks.contains(.outcomesHaveNoIdentity)
-        storesAttempts = keepsRequest || rewritesFinishedJob || api.hasAsObserved(.retriesOfRetries)
+        storesAttempts = keepsRequest || rewritesFinishedJob || api.quirks.contains(.retriesOfRetries)
     }
 }

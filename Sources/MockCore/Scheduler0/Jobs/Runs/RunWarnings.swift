@@ -29,7 +29,7 @@ struct RunWarnings {
             guard changesRequest || changesTimes else { return }
             api.report(
                 .finishedJobsAreRewritten, "the real server undoes this change when the last run of job \(old.id) ends")
-        } else if changesTimes, new.status == .active, api.hasObservedRules {
+        } else if changesTimes, new.status == .active {
             let times = [old, new].map {
                 Planner(api: api, db: db).timetable(of: $0).following(run.runAt, now: api.engine.clock.now)
             }

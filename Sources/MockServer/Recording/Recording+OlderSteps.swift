@@ -1,0 +1,47 @@
+import MockCore
+import WireJSON
+
+/// Converts the steps that only earlier releases recorded. Each keeps its place, so that its number stays the file's.
+extension Recording {
+    mutating func upgradeSteps() {
+        if revision < 14 { markWebhooksForOwnSinks() }
+        for (index, step) in steps.enumerated() where revision < 16 {
+            guard case .request(.control, let request) = step.action, request.path == "/cluster" else { continue }
+            let isApplied = request.method == "PUT" && step.response?.outcome.succeeded == true
+            steps[index].substitutes = isApplied ? Self.faultRequests(forClusterState: request.body) : []
+        }
+    }
+
+    /// Some of these webhooks went over HTTP, and were then a step together with their arrival at the sink.
+    private mutating func markWebhooksForOwnSinks() {
+        var open: [Int] = []
+        for (index, step) in steps.enumerated() {
+            switch step.action {
+            case .webhook(_, let url, _) where URLParts(url).isSinkPath:
+                steps[index].needsRunningClock = URLParts(url).worldName == world
+                open.append(index)
+            case .request(.sink, let request):
+                open.removeAll { steps[$0].response?.order ?? .max < step.order }
+                let sink = URLParts(requestTarget: request.path).sinkName
+                let sender = open.firstIndex {
+                    guard case .webhook(_, let url, let body) = steps[$0].action else { return false }
+                    return body == request.body && URLParts(url).sinkName == sink
+                }
+                guard let sender else { continue }
+                for marked in [open.remove(at: sender), index] { steps[marked].needsRunningClock = true }
+            default: break
+            }
+        }
+    }
+
+    /// `PUT /__admin/cluster` replaced the cluster's faults with the one for its state.
+    private static func faultRequests(forClusterState body: [UInt8]) -> [HTTPRequest] {
+        let names = ["starting", "leader-not-ready", "leader-change", "no-leader", "follower", "write-failure"]
+        let ends = names.map { HTTPRequest(method: "DELETE", path: "/faults/\($0)") }
+        guard var fault = (try? JSON.parse(body)).flatMap(ClusterState.fault)?.objectValue,
+            let name = fault["name"]?.stringValue
+        else { return ends }
+        fault["name"] = .none
+        return ends + [HTTPRequest(method: "PUT", path: "/faults/\(name)", body: JSON.object(fault).serialized())]
+    }
+}
