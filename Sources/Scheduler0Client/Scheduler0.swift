@@ -22,8 +22,8 @@ public struct Scheduler0: Sendable {
     /// The maximum number of redirects that a request follows.
     ///
     /// A follower node redirects writes to its leader with 301 or 302. Unlike most HTTP libraries, this client keeps
-    /// the method, query and body. It also sends the credentials to the new location, so set this to 0 if you do not
-    /// trust the cluster's redirects.
+    /// the method, query and body. Only such a write, with its path unchanged, takes the credentials to another origin,
+    /// and never from https to http.
     public var redirectLimit = 2
     /// The contract suite turns this off. It reports a wrong response itself, under a cause that baselines name.
     package var checksResponseShapes = true

@@ -12,7 +12,8 @@ public import WireJSON
 public enum Scheduler0Error: Error, Hashable, Sendable {
     /// The server returned an error response.
     case refused(Refusal)
-    /// A redirect was not followed, because there were too many or its `Location` is not a usable URL.
+    /// A redirect was not followed, because there were too many, its `Location` is not a usable URL, or it would take
+    /// the credentials to another server than a leader.
     case redirected(to: String)
     /// The response does not have the form that the API promises. `reason` says what is wrong, and `body` holds the
     /// start of the response body.
@@ -115,7 +116,7 @@ extension Scheduler0Error: CustomStringConvertible, LocalizedError {
         case .redirected(Self.noLocation): "a redirect without a Location header"
         case .redirected(let place) where BaseURL(URLParts(place).origin) == nil:
             "a redirect to \(place), which is not a valid http or https URL"
-        case .redirected(let place): "too many redirects, the last to \(place)"
+        case .redirected(let place): "too many redirects, or one that must not get the credentials, to \(place)"
         case .undecodable(let status, let reason, let body): "\(status), but \(reason): \(body.ifBlank("it is empty"))"
         case .unreachable(let reason): "no response: \(reason)"
         case .timedOut(let limit): "the request or the awaited task did not finish within \(limit)"

@@ -30,10 +30,10 @@ struct GuestTests {
         let report = try await report(scopes)
         #expect(!report.hasFailed, "\(report.findings.map { "\($0.checkName ?? ""): \($0.expectation as Any)" })")
         #expect(report.counts.passed > 100 && report.counts.warnings == 0)
-        let gap = scopes.contains(.write) ? "no write was read back" : "no project or job was created"
+        let gap = scopes.contains(.write) ? "no job was read back" : "no job was created"
         let remedy = "(needs a key with scope \(scopes.contains(.write) ? "read" : "write"))"
         let isLimited = !Set(scopes).isSuperset(of: [.read, .write])
-        #expect(report.verdictRemarks.contains("\(gap) \(remedy)") == isLimited, "\(report.verdictRemarks)")
+        #expect(report.incompleteness == (isLimited ? "\(gap) \(remedy)" : nil))
         #expect(!report.notes.contains { $0.hasPrefix(Suite.leftoverPrefix) })
         for scope in [Scope.read, .write, .execute] {
             let note = "skipped everything that needs a key with scope \(scope)"

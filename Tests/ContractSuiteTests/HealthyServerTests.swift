@@ -27,6 +27,8 @@ struct HealthyServerTests {
         var options = SuiteOptions()
         let (inbox, listener) = try await WebhookInbox.listening()
         options.inbox = inbox
+        // Without this, the run works in a copy of the world, which is in memory.
+        options.mayHarm = onFile
         let report = try await Suite(server.target, options).run()
         try await listener.close(within: .zero)
         try await server.stop()
@@ -81,6 +83,7 @@ struct HealthyServerTests {
         let server = try await TestServer.start { _ in }
         var options = SuiteOptions()
         options.only = ["quotas"]
+        options.mayHarm = true
         let made = try await [Suite(server.target, options).run(), Suite(server.target, options).run()].map { report in
             report.notes.first { $0.hasPrefix("accounts made: ") }?.split(separator: ";")[0].split(separator: ",").count
         }
@@ -90,7 +93,9 @@ struct HealthyServerTests {
 
     /// Baselines name checks by their titles.
     private static func expectEveryReleasedTitleToHaveASuccessor(in report: Report) throws {
-        let releases = ["48bf352", "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "cceba55", "3c58861", "c9c277f"]
+        let releases = [
+            "48bf352", "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "cceba55", "3c58861", "c9c277f",
+        ]
         let titles = try releases.flatMap { release in
             let file = URL(fileURLWithPath: #filePath).appendingPathComponent(
                 "../../../Fixtures/releases/\(release)/contract-checks.txt")

@@ -33,8 +33,10 @@ struct TestServer {
 }
 
 extension Suite {
-    /// A suite with the document of this package.
+    /// A suite with the document of this package, for a cluster that nobody else needs.
     init(_ target: SuiteTarget, _ options: SuiteOptions = .init()) throws {
+        var options = options
+        options.isTestCluster = true
         let (document, source) = try Self.documented.get()
         self.init(target: target, options: options, document: document, source: source, wall: { WallClock().now })
     }

@@ -103,6 +103,32 @@ import Testing
         #expect(second.method == "POST" && second.body == first.body && second.headers == first.headers)
     }
 
+    @Test(arguments: [
+        (true, "https://a.example/s0", ["https://b.example/s0/api/v1/jobs/1"], true),
+        (true, "https://a.example/s0", ["https://b.example/api/v1/jobs/1"], true),
+        (true, "http://a.example", ["https://b.example/api/v1/jobs/1"], true),
+        (false, "https://a.example", ["https://A.example:443/elsewhere"], true),
+        (false, "https://a.example", ["https://b.example/api/v1/jobs/1"], false),
+        (false, "http://a.example", ["http://a.example:81/api/v1/jobs/1"], false),
+        (true, "https://a.example", ["http://a.example/api/v1/jobs/1"], false),
+        (true, "https://a.example", ["https://b.example/login?next=/api/v1/jobs/1"], false),
+        (true, "https://a.example", ["https://b.example/login/api/v1/jobs/1"], false),
+        (true, "https://a.example", ["/login", "https://b.example/login"], false),
+    ])
+    func onlyAWriteToItsOwnPathLeavesTheOrigin(isWrite: Bool, base: String, locations: [String], isFollowed: Bool)
+        async throws
+    {
+        let transport = ScriptedTransport(
+            locations.map { .init(status: 302, json: "", headers: [HeaderField("Location", $0)]) }
+                + [.init(status: 404, json: #"{"data":"no job","success":false}"#)])
+        let client = try Scheduler0(baseURL: base, authentication: .key("key", secret: "secret"), transport: transport)
+        let error = await #expect(throws: Scheduler0Error.self) {
+            if isWrite { try await client.deleteJob(1, deletedBy: "me") } else { _ = try await client.getJob(1) }
+        }
+        #expect(transport.requests.count == locations.count + (isFollowed ? 1 : 0))
+        #expect(isFollowed ? error?.status == 404 : error == .redirected(to: locations.last ?? ""))
+    }
+
     @Test func aRedirectLoopThrows() async throws {
         let transport = ScriptedTransport([
             .init(status: 302, json: "", headers: [HeaderField("Location", "http://leader:9090/api/v1/jobs")])

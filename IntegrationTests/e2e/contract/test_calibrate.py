@@ -6,7 +6,7 @@ import re
 from contextlib import contextmanager
 
 import pytest
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, older_server, rows, run
+from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, older_server, rows, run
 
 
 @pytest.fixture(scope="module")
@@ -36,7 +36,7 @@ def calibrate(url, file, *options):
 @pytest.mark.parametrize("inverted", [False, True])
 @pytest.mark.parametrize(
     "seed, level, options, least",
-    [(1, "1.0", KEY, 40), (2, "1.2", OPERATOR, 48), (3, "1.0", [*OPERATOR, "--may-harm"], 60)])
+    [(1, "1.0", TEST_KEY, 40), (2, "1.2", OPERATOR, 48), (3, "1.0", [*OPERATOR, "--may-harm"], 60)])
 def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options, least, inverted):
     chance = random.Random(seed)
     present = {name for name in names if (chance.random() < 0.5) != inverted}
@@ -79,7 +79,7 @@ def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
             return envelope(status or response.status, "oops") if response.status in (400, 422, 500) else response
 
         with gateway(respond) as front:
-            profile, printed = calibrate(front.url, file, *KEY)
+            profile, printed = calibrate(front.url, file, *TEST_KEY)
     assert [name for name, is_present in profile["quirks"].items() if not is_present] == ["empty-page-is-null"]
     for name in ["executor-required", "dates-need-offset", "order-by-modified-by-fails", "cron-seconds-first"]:
         assert re.search(rf"^{name} +undecided +fits neither", printed, re.MULTILINE)
@@ -99,7 +99,7 @@ def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
     with cluster(quirks) as front:
         calibrate(front.url, file, *OPERATOR)
         assert run(*contract, front.url).returncode == 0
-        weaker = run(*check, front.url, *KEY)
+        weaker = run(*check, front.url, *TEST_KEY)
         assert weaker.returncode == 2 and "not verified: missing-account-is-server-error" in weaker.stdout
     with mock(profile_file=str(file)) as url:
         assert run(*check, url, *OPERATOR).returncode == 0
@@ -115,9 +115,9 @@ def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
     [
         (["blank-prompts-pass", "unknown-executor-delete-is-bad-request"], [*OPERATOR, "--only", "prompts,executors"]),
         (["zulu-dates-are-local"], [*OPERATOR, "--only", "jobs"]),
-        (["account-header-everywhere"], [*KEY, "--only", "path-ids"]),
-        (["account-header-everywhere"], [*KEY, "--only", "backups", "--may-harm"]),
-        (["backups-belong-to-system"], [*KEY, "--only", "backups", "--may-harm"]),
+        (["account-header-everywhere"], [*TEST_KEY, "--only", "path-ids"]),
+        (["account-header-everywhere"], [*TEST_KEY, "--only", "backups", "--may-harm"]),
+        (["backups-belong-to-system"], [*TEST_KEY, "--only", "backups", "--may-harm"]),
     ],
 )
 def test_contract_accepts_the_quirks_of_a_profile_file(file, quirks, options):
@@ -132,7 +132,7 @@ def test_a_run_that_fails_keeps_the_old_file(file):
     numbers = iter(range(10_000))
     limited = envelope(429, "slow down", {"Retry-After": "3600"})
     with mock(no_admin=True) as url, gateway(lambda r: r.send(url) if next(numbers) < 40 else limited) as front:
-        result = run("calibrate", "--base-url", front.url, *KEY, "--output", file)
+        result = run("calibrate", "--base-url", front.url, *TEST_KEY, "--output", file)
         system = run("calibrate", "--base-url", url, *OPERATOR, "--account-id", "1", "--output", file)
     assert result.returncode == 2 and "left on the server: projects" in result.stderr
     assert system.returncode == 2 and "System account" in system.stderr
@@ -159,7 +159,7 @@ def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("inverted", [False, True])
-@pytest.mark.parametrize("seed, options", [(1, KEY), (2, OPERATOR)])
+@pytest.mark.parametrize("seed, options", [(1, TEST_KEY), (2, OPERATOR)])
 def test_contract_accepts_a_random_subset_of_quirks(names, seed, options, inverted):
     chance = random.Random(seed)
     with cluster(name for name in names if (chance.random() < 0.5) != inverted) as front:
@@ -200,7 +200,7 @@ def test_an_invalid_profile_file_is_explained_without_the_control_api(file):
 def calibrated(tmp_path_factory):
     file = tmp_path_factory.mktemp("calibrated") / "profile.json"
     with mock(no_admin=True) as url:
-        calibrate(url, file, *KEY)
+        calibrate(url, file, *TEST_KEY)
     return file.read_text()
 
 
@@ -212,7 +212,7 @@ def test_an_outage_is_neither_a_change_nor_a_profile(calibrated, file, status, f
     with mock(no_admin=True) as url:
         before, numbers = file.read_text(), iter(range(10_000))
         with gateway(lambda r: envelope(status, "down") if next(numbers) in failing else r.send(url)) as front:
-            result = run("calibrate", "--base-url", front.url, *KEY, option, file)
+            result = run("calibrate", "--base-url", front.url, *TEST_KEY, option, file)
     assert result.returncode == 2 and f'returns {status} "down"' in result.stderr, result.stdout + result.stderr
     assert file.read_text() == before
 
@@ -226,5 +226,5 @@ def test_an_unknown_account_gives_no_profile(file):
 def test_check_says_when_the_api_level_was_not_verified(file):
     file.write_text(json.dumps({"apiLevel": "1.0", "quirks": {"executor-required": True}}))
     with mock(no_admin=True, profile="server", api_level="1.2") as url:
-        result = run("calibrate", "--base-url", url, *KEY, "--check", file)
+        result = run("calibrate", "--base-url", url, *TEST_KEY, "--check", file)
     assert result.returncode == 0 and "not verified: apiLevel" in result.stdout

@@ -5,7 +5,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 import yaml
-from support.cluster_stand_in import KEY, envelope, gateway, mock
+from support.cluster_stand_in import TEST_KEY, envelope, gateway, mock
 from support.har import PROJECT, entry
 
 
@@ -178,9 +178,9 @@ def test_calibrate_writes_where_it_is_told(cli, tmp_path):
     (tmp_path / "link.json").symlink_to("new/p.json")
     with mock() as url:
         with gateway(lambda request: request.send(url)) as front:
-            refused = cli("calibrate", "--base-url", front.url, *KEY, "--output", "/dev/null/p.json")
+            refused = cli("calibrate", "--base-url", front.url, *TEST_KEY, "--output", "/dev/null/p.json")
         assert (refused.returncode, front.requests) == (2, [])
-        assert cli("calibrate", "--base-url", url, *KEY, "--output", "link.json").returncode == 0
-        printed = cli("calibrate", "--base-url", url, *KEY, "--output", "-")
+        assert cli("calibrate", "--base-url", url, *TEST_KEY, "--output", "link.json").returncode == 0
+        printed = cli("calibrate", "--base-url", url, *TEST_KEY, "--output", "-")
     assert (tmp_path / "link.json").is_symlink() and not (tmp_path / "-").exists()
     assert json.loads(printed.stdout) == json.loads((tmp_path / "new/p.json").read_text())

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 from support.checkout import ROOT
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, Response, envelope, gateway, mock, run
+from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, Response, envelope, gateway, mock, run
 
 
 def contract(url, only, *options):
@@ -93,7 +93,7 @@ def test_a_missing_allow_header_is_one_whole_sentence():
 def test_calibrate_quotes_a_failure_that_comes_with_status_200():
     failure = Response(200, b'{"success": false, "data": "the disk is full"}')
     with mock() as url, gateway(lambda r: failure if r.path.startswith("/executions") else r.send(url)) as front:
-        output = run("calibrate", "--base-url", front.url, *KEY).stdout
+        output = run("calibrate", "--base-url", front.url, *TEST_KEY).stdout
     assert "the disk is full" in output and "unexpected body" not in output
 
 

@@ -5,7 +5,7 @@ import re
 from dataclasses import replace
 
 import pytest
-from support.cluster_stand_in import KEY, OPERATOR, Response, envelope, gateway, mock, older_server, rows, run
+from support.cluster_stand_in import TEST_KEY, OPERATOR, Response, envelope, gateway, mock, older_server, rows, run
 
 DESTRUCTIVE = re.compile(r"rotate-secret|^/cluster/(?!list-nodes)")
 
@@ -63,7 +63,7 @@ def test_rows_are_deleted_whatever_the_response(cluster, fault):
         }.get(fault, response)
 
     before = rows(cluster)
-    result, _ = contract(respond, *KEY, "--only", "credentials,projects,executors")
+    result, _ = contract(respond, *TEST_KEY, "--only", "credentials,projects,executors")
     assert result.returncode == 1
     assert rows(cluster) == before
     assert "left on the server" not in result.stdout + result.stderr
@@ -73,7 +73,7 @@ def test_rows_are_deleted_whatever_the_response(cluster, fault):
 def test_rows_that_cannot_be_deleted_are_listed(cluster, status):
     before = rows(cluster)["credentials"]
     result, _ = contract(
-        lambda r: envelope(status, "no") if r.method == "DELETE" else r.send(cluster), *KEY, "--only", "credentials")
+        lambda r: envelope(status, "no") if r.method == "DELETE" else r.send(cluster), *TEST_KEY, "--only", "credentials")
     left = sorted(row["id"] for row in rows(cluster)["credentials"] if row not in before)
     listed = re.search(r"left on the server: credentials ([\d, ]+) in account 123", result.stderr)[1]
     assert left and set(left) <= set(map(int, listed.split(",")))
@@ -91,7 +91,7 @@ def test_a_password_in_the_base_url_is_not_printed(cluster, command, login):
 def test_retry_after_in_the_envelope_is_respected(cluster, retry_after):
     numbers = iter(range(10_000))
     limited = envelope(429, "slow down", {"Retry-After": retry_after})
-    result, _ = contract(lambda r: r.send(cluster) if next(numbers) % 7 else limited, *KEY, "--only", "projects")
+    result, _ = contract(lambda r: r.send(cluster) if next(numbers) % 7 else limited, *TEST_KEY, "--only", "projects")
     assert result.returncode == 0, result.stdout
     assert "0 failed, 0 skipped" in result.stdout
 
@@ -102,14 +102,14 @@ def test_a_lasting_429_ends_the_run(cluster, headers, allowed, code):
     numbers = iter(range(10_000))
     result, requests = contract(
         lambda r: r.send(cluster) if next(numbers) < allowed else envelope(429, "slow down", headers),
-        *KEY, "--max-wait", "1")
+        *TEST_KEY, "--max-wait", "1")
     assert result.returncode == code
     assert "429" in result.stdout + result.stderr
     assert len(requests) < allowed + 15
     assert ("left on the server: credentials" in result.stderr) == bool(allowed)
 
 
-@pytest.mark.parametrize("login", [KEY, OPERATOR], ids=["key", "operator"])
+@pytest.mark.parametrize("login", [TEST_KEY, OPERATOR], ids=["key", "operator"])
 def test_an_older_server_is_checked_as_far_as_it_goes(cluster, login):
     before = rows(cluster)
     result, requests = contract(
@@ -126,7 +126,7 @@ def test_an_older_server_is_checked_as_far_as_it_goes(cluster, login):
 
 def test_a_finding_names_the_operation_of_its_request(cluster):
     result, _ = contract(
-        lambda r: envelope(400, "no") if r.method == "PUT" else r.send(cluster), *KEY, "--only", "freshness")
+        lambda r: envelope(400, "no") if r.method == "PUT" else r.send(cluster), *TEST_KEY, "--only", "freshness")
     assert "updateProject: PUT /api/v1/projects/" in result.stdout
 
 
@@ -154,6 +154,6 @@ def test_inconsistent_writes_are_found_beside_known_deviations(cluster, collecti
             return envelope(200, {**other, "id": own} if "same id" in fault else other)
         return response
 
-    result, _ = contract(respond, *KEY, "--only", "consistency", "--profile", "server", "--report", "json=-")
+    result, _ = contract(respond, *TEST_KEY, "--only", "consistency", "--profile", "server", "--report", "json=-")
     assert result.returncode == 1
     assert f"/{collection}" in json.dumps(json.loads(result.stdout)["findings"])

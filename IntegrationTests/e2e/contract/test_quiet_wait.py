@@ -6,7 +6,7 @@ from datetime import datetime, timedelta, timezone
 from email.utils import format_datetime
 
 import pytest
-from support.cluster_stand_in import KEY, OPERATOR, envelope, gateway, mock, run
+from support.cluster_stand_in import TEST_KEY, OPERATOR, envelope, gateway, mock, run
 
 from scheduler0_mock import Server
 
@@ -74,7 +74,7 @@ def test_a_run_that_gives_up_has_written_nothing(tmp_path, command):
 @pytest.mark.parametrize(
     "failures", [["/cluster/list-nodes"], ["/credentials", "/projects", "/cluster/list-nodes", "/accounts/123"]])
 def test_an_admin_key_keeps_its_protection_after_a_passing_503(failures):
-    result, writes = against(busy, *CONTRACT, login=KEY, failures=failures)
+    result, writes = against(busy, *CONTRACT, login=TEST_KEY, failures=failures)
     assert (result.returncode, writes) == (2, []) and "may run only once" in result.stderr
 
 
@@ -133,7 +133,7 @@ def test_a_dump_that_fails_until_the_limit(status, code, text):
 
 
 @pytest.mark.parametrize("command", ["contract", "calibrate"])
-@pytest.mark.parametrize("login", [OPERATOR, KEY], ids=["operator", "key"])
+@pytest.mark.parametrize("login", [OPERATOR, TEST_KEY], ids=["operator", "key"])
 def test_a_server_that_is_still_starting_gets_no_verdict(command, login):
     with Server() as server:
         server.world().fault("leader-not-ready")
@@ -190,7 +190,7 @@ def test_other_runs_do_not_wait(tmp_path, version, is_guarded):
 @pytest.mark.parametrize("command", ["contract", "calibrate", "export"])
 def test_a_key_without_its_account_is_told_what_is_missing(command):
     with mock(no_admin=True, profile="server") as url:
-        result = run(command, "--base-url", url, *KEY[:4])
+        result = run(command, "--base-url", url, *TEST_KEY[:4])
     assert result.returncode == 2 and "--account-id" in result.stderr
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 from support.checkout import ROOT
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
 from support.har import entry
 from support.node_2026 import DEPRECATED, node_2026
 
@@ -73,7 +73,7 @@ def test_a_baseline_that_accepts_one_field_of_a_list_accepts_no_other(tmp_path):
 
         with gateway(respond) as front:
             baseline = ["--baseline", tmp_path / "baseline.json", *options]
-            return run("contract", "--base-url", front.url, *KEY, "--only", "executors", *baseline).returncode
+            return run("contract", "--base-url", front.url, *TEST_KEY, "--only", "executors", *baseline).returncode
 
     with mock(no_admin=True) as url:
         assert [check({"tags": []}, "--write-baseline"), check({"tags": []})] == [0, 0]
@@ -91,7 +91,7 @@ def test_a_baseline_that_accepts_one_field_of_a_new_job_hides_no_later_check(tmp
 
         with gateway(respond) as front:
             baseline = ["--baseline", tmp_path / "baseline.json", *options]
-            return run("contract", "--base-url", front.url, *KEY, "--only", "jobs", *baseline).returncode
+            return run("contract", "--base-url", front.url, *TEST_KEY, "--only", "jobs", *baseline).returncode
 
     with mock(no_admin=True) as url:
         assert [check({}, "--write-baseline"), check({"status": "active"})] == [0, 1]
@@ -157,7 +157,7 @@ def test_calibrate_stays_in_the_account_and_spends_executions_only_if_allowed(cl
 
 
 def test_an_admin_key_that_opens_only_its_account_stays_there(cluster, monkeypatch):
-    for name, value in zip(["API_KEY", "API_SECRET", "ACCOUNT_ID"], KEY[1::2]):
+    for name, value in zip(["API_KEY", "API_SECRET", "ACCOUNT_ID"], TEST_KEY[1::2]):
         monkeypatch.setenv(f"SCHEDULER0_{name}", value)
     report, requests = green_run(node_2026(cluster), "--only", "freshness")
     assert "the key opens only account 123" in report["notes"][0] and "/accounts" not in [r.path for r in requests]

@@ -7,7 +7,7 @@ import subprocess
 import threading
 
 import pytest
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
 from support.node_2026 import node_2026
 from support.restarted_node import RestartedNode
 
@@ -56,7 +56,7 @@ def in_use(node):
 
 @pytest.mark.parametrize(
     "command",
-    [["contract", *OPERATOR, *SERVER, "--only", "projects"], pytest.param(["calibrate", *KEY], marks=pytest.mark.slow)],
+    [["contract", *OPERATOR, *SERVER, "--only", "projects"], pytest.param(["calibrate", *TEST_KEY], marks=pytest.mark.slow)],
     ids=["contract", "calibrate"],
 )
 def test_the_run_waits_and_catches_up(cluster, command):
@@ -70,7 +70,7 @@ def test_the_run_waits_and_catches_up(cluster, command):
 @pytest.mark.parametrize("command", [["contract", "--only", "projects"], ["calibrate"]], ids=["contract", "calibrate"])
 def test_a_node_that_is_in_use_is_left_alone(cluster, command):
     before = rows(cluster)
-    result, requests = through(in_use(RestartedNode(node_2026(cluster), lead=30)), *command, *KEY)
+    result, requests = through(in_use(RestartedNode(node_2026(cluster), lead=30)), *command, *TEST_KEY)
     assert result.returncode == 2 and "another client is creating jobs" in result.stderr
     assert len(batches(requests)) == 1 and rows(cluster) == before
 
@@ -101,7 +101,7 @@ def test_a_measurement_that_fails_is_repeated_and_then_reported(cluster, path, f
     node, errors = in_use(RestartedNode(node_2026(cluster), lead=30)), [envelope(500, "busy")] * failures
     result, _ = through(
         lambda request: errors.pop() if errors and request.path == path else node(request),
-        *["contract", *KEY, *SERVER, "--only", "projects"],
+        *["contract", *TEST_KEY, *SERVER, "--only", "projects"],
     )
     assert message in result.stderr
 
@@ -168,7 +168,7 @@ def test_a_task_that_is_missing_once_is_read_again(profile, code):
         return request.send(url)
 
     with mock(no_admin=True) as url:
-        result, _ = through(respond, "contract", *KEY, "--profile", profile, "--only", "batches", "--report", "json=-")
+        result, _ = through(respond, "contract", *TEST_KEY, "--profile", profile, "--only", "batches", "--report", "json=-")
     causes = [each["sentence"] for each in json.loads(result.stdout)["findings"]]
     assert result.returncode == code and len(causes) == 1 and re.search("repeated|read again", causes[0])
 
@@ -183,7 +183,7 @@ def test_jobs_that_can_come_back_after_a_stop_are_named(cluster, program):
         return response
 
     with gateway(respond) as front:
-        command = [program, "contract", "--base-url", front.url, *KEY, "--run-jobs", "--only", "runs"]
+        command = [program, "contract", "--base-url", front.url, *TEST_KEY, "--run-jobs", "--only", "runs"]
         with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as suite:
             assert has_run.wait(120)
             suite.send_signal(signal.SIGTERM)

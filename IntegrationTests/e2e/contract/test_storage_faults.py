@@ -9,7 +9,7 @@ import time
 from dataclasses import replace
 
 import pytest
-from support.cluster_stand_in import KEY, OPERATOR, Response, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import TEST_KEY, OPERATOR, Response, envelope, gateway, mock, rows, run
 from support.document_runs import outcomes, post, runner
 from support.other_documents import our_document
 
@@ -89,7 +89,7 @@ def test_a_later_run_names_a_killed_runs_project_that_has_a_number_for_its_name(
     with mock(no_admin=True, profile="server") as url:
         body = {"name": "0017", "description": "projects-19b2c3d4e5f-4f2a", "createdBy": "x"}
         left = post(url, "projects", body).data
-        result = run("contract", "--base-url", url, *KEY, "--only", "projects", "--profile", "server")
+        result = run("contract", "--base-url", url, *TEST_KEY, "--only", "projects", "--profile", "server")
     assert f"projects {left['id']} in account 123, from an earlier run" in result.stdout
 
 

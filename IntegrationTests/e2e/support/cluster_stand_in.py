@@ -2,6 +2,7 @@
 
 import http.client
 import json
+import os
 import re
 import subprocess
 from contextlib import contextmanager
@@ -12,8 +13,11 @@ from scheduler0_mock import Server
 from scheduler0_mock.binary import find_program
 from support.receivers import receiver
 
-OPERATOR = ["--username", "username", "--password", "password"]
+PASSWORD = ["--username", "username", "--password", "password"]
 KEY = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
+#: The same logins, for `contract` and `calibrate` on a cluster for testing.
+OPERATOR = [*PASSWORD, "--test-cluster"]
+TEST_KEY = [*KEY, "--test-cluster"]
 LOGIN = {"Authorization": "Basic dXNlcm5hbWU6cGFzc3dvcmQ=", "X-Peer": "cmd"}
 
 
@@ -89,9 +93,9 @@ def gateway(respond):
         yield server
 
 
-def run(*arguments):
-    command = [find_program(), *map(str, arguments)]
-    return subprocess.run(command, check=False, capture_output=True, text=True, timeout=300)
+def run(*arguments, **variables):
+    command, environment = [find_program(), *map(str, arguments)], {**os.environ, **variables}
+    return subprocess.run(command, check=False, capture_output=True, text=True, timeout=300, env=environment)
 
 
 def rows(url, account=123):
@@ -101,6 +105,18 @@ def rows(url, account=123):
         name: Request("GET", f"/api/v1/{name}?limit=100", headers).send(url).data.get(name, [])
         for name in ("credentials", "projects", "executors", "jobs")
     }
+
+
+def with_voters(url, suffrages=("Voter", "Voter", "Voter")):
+    """Responds as the leader of a cluster with these members."""
+
+    def respond(request):
+        response = request.send(url)
+        members = " ".join(f"{{Suffrage:{each} ID:{n} Address:node{n}:7071}}" for n, each in enumerate(suffrages, 1))
+        response.body = re.sub(rb"\[\{Suffrage:[^\]]*\]", f"[{members}]".encode(), response.body)
+        return response
+
+    return respond
 
 
 def older_server(url):

@@ -3,7 +3,7 @@
 import json
 from types import SimpleNamespace
 
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, Request, Response, gateway, mock, rows, run
+from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, Response, gateway, mock, rows, run
 from support.other_documents import correct_write, is_for, our_document
 
 UNROUTED = Response(404, b"404 page not found\n", {"Content-Type": "text/plain"})
@@ -17,7 +17,7 @@ def log_in(url, kind):
     if kind == "plain key":
         key = post(url, "credentials", {"createdBy": "user", "scopes": ["read", "write", "execute"]}).data
         return ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", "123"]
-    return KEY if kind == "admin key" else OPERATOR + ["--account-id", kind.split()[-1]] * (" in " in kind)
+    return TEST_KEY if kind == "admin key" else OPERATOR + ["--account-id", kind.split()[-1]] * (" in " in kind)
 
 
 def live_rows(url):

@@ -30,7 +30,7 @@ extension GatewayFault {
             self = .cached(sign: sign)
             return
         }
-        guard Self.isForeign(exchange, status) else { return nil }
+        guard !exchange.isDocumentedError, Self.isForeign(exchange, status) else { return nil }
         switch status {
         case 300..<400: self = .redirect(to: exchange.responseHeaders["Location"] ?? "nowhere")
         case 413, 414, 431: self = .sizeLimit(status: status)

@@ -30,6 +30,9 @@ package struct RecordedExchange: Sendable, Hashable {
     package var startedAt: Instant?
     /// The kind of credential in each header, keyed by its lower-case name. Only the contract suite fills this in.
     package var credentials: [String: CredentialKind] = [:]
+    /// Whether the response is an error without the envelope, in a form that the user's document gives to errors. Only
+    /// the contract suite fills this in.
+    package var isDocumentedError = false
 
     package init(
         method: String, url: String, requestHeaders: [Field] = [], requestBody: RecordedBody = .none,

@@ -65,12 +65,14 @@ package struct Report: Sendable {
     package var verdictRemarks: [String] = []
     /// Whether the run was interrupted, in which case a lack of findings does not mean that it passed.
     package var isInterrupted = false
+    /// What the run should have checked and could not, with the remedy. Such a run does not pass either.
+    package var incompleteness: String?
     private var couldNotRun = false
     /// Whether every scenario of the suite has run.
     package var isWhole = false
     /// Why the findings say nothing about the server in its usual state, so that no baseline may be written from them.
     package var outage: String?
-    private(set) var hasEndedEarly = false
+    package private(set) var hasEndedEarly = false
     /// The run fails if ``Coverage/gatedPercentage`` is below this.
     package var minimumCoverage: Double?
     package var operationGate = OperationGate()

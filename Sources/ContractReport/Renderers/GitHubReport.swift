@@ -23,7 +23,7 @@ package struct GitHubReport: Sendable {
         let warnings = report.rankedFindings.filter { $0.severity == .warning }
         var lines = annotations("error", contractViolations) + annotations("warning", warnings)
         let words = ReportWords(report)
-        let level = words.byVerdict(failed: "error", interrupted: "warning", passed: "notice")
+        let level = words.byVerdict(failed: "error", unfinished: "warning", passed: "notice")
         lines.append(Self.command(level, title: words.verdict, words.summary + "; " + words.coverage))
         return lines.joined(separator: "\n") + "\n"
     }
@@ -53,7 +53,7 @@ package struct GitHubReport: Sendable {
     /// Markdown for `$GITHUB_STEP_SUMMARY`.
     package var stepSummary: String {
         let words = ReportWords(report)
-        let icon = words.byVerdict(failed: "❌", interrupted: "⚠️", passed: "✅")
+        let icon = words.byVerdict(failed: "❌", unfinished: "⚠️", passed: "✅")
         var lines = ["## \(icon) \(Self.inline(words.verdict))", ""]
         lines += [Self.inline(words.title), "", Self.inline(words.summary), "", Self.inline(words.coverage), ""]
         lines += words.remarks.map { "- \(Self.inline($0))" } + [""]

@@ -47,7 +47,7 @@ package struct HTMLReport: Sendable {
 
     // MARK: - Header
 
-    private var colorClass: String { words.byVerdict(failed: "red", interrupted: "amber", passed: "green") }
+    private var colorClass: String { words.byVerdict(failed: "red", unfinished: "amber", passed: "green") }
 
     private var header: String {
         let remarks = (words.caveats + words.remarks).map { "<li>\(MarkupText.escaped($0))</li>" }

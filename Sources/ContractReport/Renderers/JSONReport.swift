@@ -18,7 +18,7 @@ package struct JSONReport: Sendable {
             "document": ["title": .string(report.documentTitle), "version": .string(report.documentVersion)],
             "startedAt": report.startedAt.map { .string($0.rfc3339()) } ?? .null,
             "durationMilliseconds": .double(Self.rounded(report.durationMilliseconds)),
-            "passed": .bool(!report.hasFailed && !report.isInterrupted),
+            "passed": .bool(ReportWords(report).byVerdict(failed: false, unfinished: false, passed: true)),
             "interrupted": .bool(report.isInterrupted),
             "verdict": .string(ReportWords(report).verdict),
             "counts": [

@@ -61,6 +61,11 @@ package struct JUnitReport: Sendable {
             let name = ReportWords(report).coverage
             cases.append(Case(suite: "contract", name: name, seconds: 0, hasFailed: true, failureReason: reason))
         }
+        if let reason = report.incompleteness {
+            cases.append(
+                Case(suite: "contract", name: "the run is complete", seconds: 0, hasFailed: true, failureReason: reason)
+            )
+        }
         if report.isInterrupted {
             cases.append(Case(suite: "contract", name: "the run was interrupted", seconds: 0, hasFailed: true))
         }

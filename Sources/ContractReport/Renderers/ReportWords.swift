@@ -13,20 +13,26 @@ struct ReportWords {
 
     var verdict: String { "\(verdictWord): \(verdictReason)" }
 
-    var verdictWord: String { byVerdict(failed: "RED", interrupted: "INTERRUPTED", passed: "GREEN") }
-
-    /// Chooses a value by the run's verdict. An interrupted run that has failed counts as failed.
-    func byVerdict<Value>(failed: Value, interrupted: Value, passed: Value) -> Value {
-        if report.hasFailed { return failed }
-        return report.isInterrupted ? interrupted : passed
+    var verdictWord: String {
+        byVerdict(failed: "RED", unfinished: report.isInterrupted ? "INTERRUPTED" : "INCOMPLETE", passed: "GREEN")
     }
 
-    var verdictReason: String { ([result] + report.verdictRemarks.map(PlainText.oneLine)).joined(separator: "; ") }
+    /// Chooses a value by the run's verdict. An interrupted or incomplete run that has failed counts as failed.
+    func byVerdict<Value>(failed: Value, unfinished: Value, passed: Value) -> Value {
+        if report.hasFailed { return failed }
+        return report.isInterrupted || report.incompleteness != nil ? unfinished : passed
+    }
+
+    var verdictReason: String {
+        let remarks = report.verdictRemarks + [report.incompleteness].compactMap(\.self)
+        return ([result] + remarks.map(PlainText.oneLine)).joined(separator: "; ")
+    }
 
     private var result: String {
         let counts = report.counts
         guard report.hasFailed else {
             if report.isInterrupted { return "no breach so far" }
+            if report.incompleteness != nil { return "no breach in what was checked" }
             if report.exchangeCount == 0, report.checks.isEmpty, report.findings.isEmpty {
                 return "no requests, so nothing was checked"
             }

@@ -33,7 +33,7 @@ package struct TerminalReport: Sendable {
             }
         }
         lines += [
-            words.summary, colored(words.verdict, words.byVerdict(failed: .red, interrupted: .yellow, passed: .green)),
+            words.summary, colored(words.verdict, words.byVerdict(failed: .red, unfinished: .yellow, passed: .green)),
         ]
         return lines.joined(separator: "\n") + "\n"
     }

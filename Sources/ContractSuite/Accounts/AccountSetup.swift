@@ -10,7 +10,10 @@ struct AccountSetup: Sendable {
     let target: SuiteTarget
     let recorder: Recorder
     let options: SuiteOptions
+    var isCalibration = false
 
+    /// The executions that the scenarios report in the user's account, with those of the probes.
+    private static let reportedExecutions: Int64 = 11
     /// Enough tokens for the prompts of a run.
     private static let tokens: Int64 = 5_000
     private static let workingScopes: [Scope] = [.read, .write, .execute]
@@ -56,9 +59,11 @@ struct AccountSetup: Sendable {
     func homeAccount(
         _ admin: Scheduler0, usesUpQuotas: Bool, tokens: Int64
     ) async throws -> (accounts: SuiteAccounts?, id: Int64) {
-        if !target.staysInAccount, await opensOtherAccounts(admin) {
+        let staysInAccount = target.staysInAccount || recorder.permissions.staysInAccount
+        if !staysInAccount, await opensOtherAccounts(admin) {
             let own = try await recorder.ifRouted {
                 let accounts = try await SuiteAccounts.found(by: admin, usesUpQuotas: usesUpQuotas, recorder)
+                try await OtherRuns(recorder, timeout: options.timeout).requireNone(in: accounts.account(for: .home))
                 return (accounts: accounts, id: try await accounts.account(for: .home, tokens: tokens))
             }
             if let own {
@@ -67,7 +72,12 @@ struct AccountSetup: Sendable {
                 return (own.accounts, own.id)
             }
         }
-        if target.account == nil, target.staysInAccount { throw CouldNotRun("no account was given: give --account-id") }
+        if target.account == nil, staysInAccount {
+            let alternative =
+                target.operatorLogin == nil
+                ? "" : ", or --test-cluster to let the suite create accounts of its own, which cannot be deleted"
+            throw CouldNotRun("no account was given: give --account-id\(alternative)")
+        }
         // Such a server probably has accounts, and most checks cannot run in its System account.
         let hidden = recorder.state.withLock { $0.routes.hidden }
         if target.account == nil, !hidden.isDisjoint(with: ["getAccount", "createAccount"]) {
@@ -76,8 +86,27 @@ struct AccountSetup: Sendable {
                     + "give --account-id with another account than 1, the System account")
         }
         let account = target.account ?? 1
-        try await spareSystemAccount(admin, account)
+        try await prepareToStay(in: account, admin)
         return (nil, account)
+    }
+
+    /// Reads what the run must know before it writes in the user's account.
+    private func prepareToStay(in account: Int64, _ client: Scheduler0) async throws {
+        try await spareSystemAccount(client, account)
+        try await OtherRuns(recorder, timeout: options.timeout).requireNone(in: account)
+        guard recorder.permissions.runsJobs, !recorder.permissions.isForTesting else { return }
+        // A quota that reaches 0 deactivates all of the user's jobs.
+        let reader = RowReader(recorder: recorder, account: String(account), timeout: options.timeout)
+        guard let left = await reader.get("/accounts/\(account)/execution-count")?.data["executionCount"]?.intValue
+        else { return }
+        let risk = "the run can use \(maximumExecutions) executions, and the account has only \(left)"
+        recorder.state.withLock { $0.permissions.quotaRisk = left > maximumExecutions ? nil : risk }
+    }
+
+    private var maximumExecutions: Int64 {
+        let runs = options.selects(RunScenario.scenario.name) ? RunJobs.maximumRuns : 0
+        let webhooks = options.inbox == nil ? 0 : WebhookJobs.maximumRuns
+        return (isCalibration ? 0 : (runs + webhooks) * Timeline.attempts) + Self.reportedExecutions
     }
 
     /// The real server lets even an admin key into no account but its own, and a gateway may hide `/accounts`.
@@ -88,8 +117,9 @@ struct AccountSetup: Sendable {
             let reader = RowReader(recorder: recorder, account: String(own), timeout: options.timeout)
             guard let response = await reader.get("/accounts/\(own)"), [3, 4].contains(response.status / 100)
             else { return true }
-            // The set-up reports a 404 of the API or its router.
-            if response.status == 404, response.isFromAPI || response.text.hasPrefix("404 page not found") {
+            // The set-up reports a 404 of the router, and the API's own if the document has the route.
+            let isFinding = response.isFromAPI && recorder.operations["getAccount"]?.isOmitted == false
+            if response.status == 404, isFinding || response.text.hasPrefix("404 page not found") {
                 return true
             }
             let note = "/accounts returns \(response.status), so the run stayed in account \(own)"
@@ -129,7 +159,7 @@ struct AccountSetup: Sendable {
         guard !lacking.isSuperset(of: Self.workingScopes) else {
             throw CouldNotRun("the key has none of the scopes read, write and execute in account \(account)")
         }
-        try await spareSystemAccount(client, account)
+        try await prepareToStay(in: account, client)
         recorder.excuse(lacking, of: key.key)
         var scoped: [Scope: Caller] = [:]
         for scope in Self.workingScopes where !lacking.contains(.write) {

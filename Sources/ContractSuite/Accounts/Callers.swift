@@ -52,13 +52,17 @@ struct Callers: Sendable {
 enum SkipReason {
     static let noAdmin = "needs the operator's login or a key with scope admin"
     static let noLogin = "needs the operator's login"
-    static let noOwnAccount = "needs an account of the suite's own: the operator's login, and no --account-id"
+    static let noOwnAccount =
+        "needs an account of the suite's own: --test-cluster, the operator's login, and no --account-id"
     static let missingRoute = "needs a route that the server does not have"
     static let systemProject =
         "would leave a project in the System account, where none can be deleted: give another --account-id"
     static let systemRows =
         "the System account cannot archive a credential or delete a project: give another --account-id"
     static let spendsExecutions = "uses executions of your account: allow that with --run-jobs"
+    static let unreadableQuota =
+        "could exhaust your execution quota, which this login cannot read: use one with admin rights, or --test-cluster"
+    static let refusesLoopback = "needs a webhook URL on loopback, which the server refuses"
     static let changesUsersAccount = "could change the log or the AI settings of your account"
     static let limitedToAccount = "changes the cluster, and --account-id limits the run to one account"
     static let endsNode = "would end the node before the clean-up if it were accepted: runs only against this mock"
@@ -76,6 +80,16 @@ enum SkipReason {
 
     static let unknownWrite =
         "sends a write that the suite does not know: needs --may-harm, the operator's login and no --account-id"
+
+    static func needsTestCluster(_ cost: Reach.Cost) -> String {
+        let harm =
+            switch cost {
+            case .account: "could leave an account behind"
+            case .model: "uses your monthly AI quota"
+            case .job: "creating jobs can crash a single node that has been restarted"
+            }
+        return "\(harm): pass --test-cluster if the cluster is for testing and nobody needs it meanwhile"
+    }
 
     static func needsMayHarm(_ harm: String) -> String {
         "\(harm): needs --may-harm, which is only for a cluster that can be thrown away"

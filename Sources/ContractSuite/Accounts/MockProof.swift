@@ -41,7 +41,7 @@ struct MockProof {
     }
 
     private func control(_ path: String) async -> JSON? {
-        let request = TransportRequest(method: "GET", url: "\(client.baseURL)/__admin/\(path)", headers: [])
+        let request = TransportRequest(method: "GET", url: "\(recorder.controlURL)/\(path)", headers: [])
         // Never retried: a gateway's 503 for `/__admin` must not end the run.
         guard let response = try? await recorder.once(request, timeout: timeout), response.status == 200 else {
             return nil

@@ -2,6 +2,7 @@ import ContractReport
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
 import WireJSON
 
 /// Checks before a run that the target is a Scheduler0 server, and finds out what the user's credentials allow.
@@ -38,6 +39,11 @@ struct ServerCheck: Sendable {
             )
         }
         if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
+        // Only a single node queues the jobs of earlier batches again. Inferred: observed 8 (C2).
+        let members = RawResponse(health).data["raftStats"]?["latest_configuration"]?.stringValue ?? ""
+        if members.ranges(of: "Suffrage:Voter").count > 1 {
+            recorder.state.withLock { $0.permissions.survivesNewJobs = true }
+        }
         return client
     }
 

@@ -34,6 +34,8 @@ package struct Calibration: Sendable {
     var outage: String?
     /// The server's API level, `1.0` or `1.2`, or nil if the probes could not tell.
     package internal(set) var apiLevel: String?
+    /// Why the quirks of jobs could not be probed, with the remedy.
+    package internal(set) var incompleteness: String?
     /// What the run left on the server, one line each.
     package internal(set) var notes: [String] = []
 

@@ -40,6 +40,7 @@ struct Probe: Sendable {
         recorder.beginCheck()
         var result: Result
         do { result = try await run(prober) } catch { result = error as? Result ?? Result(.notProbed, "\(error)") }
+        await LoopbackRefusal(prober.test).skipIfMet(hasFailed: [.unrecognized, .notProbed].contains(result.outcome))
         let seen = recorder.endCheck()
         if let obstacle = seen.obstacle {
             // No scenario will get further, so the responses that have led to the obstacle are reported now.

@@ -117,6 +117,7 @@ final class Prober {
     /// due to what was changed.
     private func jobBody() async throws -> JSONObject {
         if let validJob { return validJob }
+        try needs(.testCluster(.job))
         try test.requireTasks()
         var body: JSONObject = [
             "projectId": .int(try await project()),

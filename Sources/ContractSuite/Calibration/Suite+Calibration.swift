@@ -12,12 +12,14 @@ extension Suite {
         let session = session(progress)
         var calibration = try await session.run { server, client async throws(CouldNotRun) in
             let isAdmin = try await server.isAdmin(client)
+            await session.admit(client)
             if isAdmin { try await QuietWait.run(as: client, session) }
             let callers = try await Self.probingCallers(session, client, isAdmin: isAdmin)
             try await session.catchUpWithQueue(callers)
             if let reason = session.recorder.report.outage { throw CouldNotRun("\(client.baseURL): \(reason)") }
             var calibration = await session.probe(Probe.all, callers, stopsAtOutage: true, progress: progress)
-            for account in callers.accounts?.made ?? [] {
+            calibration.incompleteness = session.whyNoJobWasProbed(calibration)
+            for account in callers.accounts?.made ?? [] where session.recorder.mockCopy == nil {
                 calibration.notes.append(
                     "created account \(account); accounts cannot be deleted, so later runs reuse it")
             }
@@ -31,14 +33,14 @@ extension Suite {
         return calibration
     }
 
-    /// The operator works in the suite's own account. A key stays in its account, as the real server requires.
+    /// On a test cluster the operator works in the suite's own account. A key stays in its account, as the real server requires.
     private static func probingCallers(
         _ session: Session, _ client: Scheduler0, isAdmin: Bool
     ) async throws(CouldNotRun) -> Callers {
         let (recorder, mayHarm) = (session.recorder, session.options.mayHarm)
         var target = recorder.target
         if target.operatorLogin == nil { target.staysInAccount = true }
-        let setup = AccountSetup(target: target, recorder: recorder, options: session.options)
+        let setup = AccountSetup(target: target, recorder: recorder, options: session.options, isCalibration: true)
         do {
             let (accounts, id) = try await setup.homeAccount(client, usesUpQuotas: false, tokens: mayHarm ? 10 : 0)
             let client = client.authenticated(by: client.authentication, account: id)
@@ -65,6 +67,13 @@ extension Suite {
 }
 
 extension Session {
+    /// The probe of `executor-required` stands for all that need a job, since it needs nothing else.
+    fileprivate func whyNoJobWasProbed(_ calibration: Calibration) -> String? {
+        guard !recorder.state.withLock({ $0.routes.hasServed("createJobs") }) else { return nil }
+        let objection = recorder.permissions.objection(to: .testCluster(.job))
+        return "no job was created (\(objection ?? calibration.result(for: "executor-required").reason))"
+    }
+
     /// Runs the probes as one scenario.
     ///
     /// - Parameter stopsAtOutage: After an undecided probe, check with a write that the server still works.

@@ -71,7 +71,9 @@ struct RowRemoval: Sendable {
             let account = headers["X-Account-ID"]
             let listed = await reader(in: account).list(collection) { !$0.contains(where: RowGuard.isOfAnyRun) } ?? []
             var ids = unknownIDs(in: listed, of: collection)
-            let earlier = listed.filter { RowGuard.isOfAnyRun($0) && !rowGuard.isMarked($0) }.compactMap(CreatedRows.id)
+            let others = OtherRuns(recorder, timeout: timeout)
+            let earlier = listed.filter { RowGuard.isOfAnyRun($0) && !rowGuard.isMarked($0) && !others.isInUse($0) }
+                .compactMap(CreatedRows.id)
             if rowGuard.isSuitesAccount(account) {
                 ids += earlier
             } else if !earlier.isEmpty {
@@ -123,7 +125,9 @@ struct RowRemoval: Sendable {
                 body: Array(#"{"deletedBy":"contract suite"}"#.utf8))
             last = await send(request)
             // A follower redirects writes to its leader.
-            if [301, 302].contains(last?.status), let leader = last?.header("Location"), leader.hasSuffix(path) {
+            if [301, 302].contains(last?.status), let leader = last?.header("Location"), leader.hasSuffix(path),
+                request.mayBeRedirected(from: request.url, to: leader)
+            {
                 request.url = leader
                 last = await send(request)
             }

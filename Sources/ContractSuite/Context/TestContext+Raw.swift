@@ -25,6 +25,9 @@ struct RawResponse: Sendable {
     /// Whether it has the API's envelope.
     var isFromAPI: Bool { json?["success"] != nil }
 
+    /// Whether it is an error in a form of the user's document. Its `data` then has a message and no fields.
+    var isDocumentedError: Bool { source?.exchange.isDocumentedError == true }
+
     /// Like `data`, but the whole body if there is no envelope, as a custom operation may have none.
     var content: JSON { json?["data"] ?? json ?? .string(text) }
 

@@ -50,6 +50,7 @@ struct TestContext: Sendable {
         var failure: (any Error)?
         do { value = try await body() } catch { failure = error }
         if failure != nil, Task.isCancelled { throw Stop() }
+        await LoopbackRefusal(self).skipIfMet(hasFailed: failure != nil)
         var (changed, isSkipped) = recorder.state.withLock { ($0.seen.changedFields, $0.seen.skipReason != nil) }
         changed.removeAll { wrongFields.contains($0.about) }
         if let mismatch = failure as? Mismatch, wrongFields.contains(mismatch.about), changed.isEmpty {

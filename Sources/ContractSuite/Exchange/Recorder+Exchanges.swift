@@ -22,6 +22,7 @@ extension Recorder {
             state.withLock { $0.seen.skipReason = reason }
             throw .unreachable(reason)
         }
+        if let page = try await pageInParts(request, timeout: timeout) { return page }
         var (response, exchange, rest) = try await send(request, timeout, isRecorded: true)
         if let completed = RequiredPaging.completed(request, after: response, operationID) {
             let second = try await send(completed, timeout, isRecorded: true)
@@ -54,7 +55,7 @@ extension Recorder {
     func once(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
         let permitted = try await RowGuard(recorder: self, timeout: timeout).permit(request)
         try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
-        return try await transmit(permitted, timeout)
+        return try await errorForms.inEnvelope(transmit(permitted, timeout))
     }
 
     /// Sends writes so that they overlap, each of them once, and then validates their responses.
@@ -82,7 +83,7 @@ extension Recorder {
                 responses.append(nil)
             } else {
                 note(exchange, isDocumented: true)
-                responses.append(RawResponse(response, source: last))
+                responses.append(RawResponse(errorForms.inEnvelope(response), source: last))
             }
         }
         // A rate limit that the run has kept so far must not meet the next request.
@@ -113,7 +114,7 @@ extension Recorder {
         let exchange = recorded(request, response, took: .now - started)
         if case .lostServer = GatewayFault(exchange) { return nil }
         note(exchange, isDocumented: true)
-        return response
+        return errorForms.inEnvelope(response)
     }
 
     /// Every request leaves through here, so that no created row is missed.
@@ -123,6 +124,7 @@ extension Recorder {
         let request = permitted.request
         var identified = request
         identified.headers.append(HeaderField("User-Agent", userAgent))
+        if let mockCopy { identified.headers.append(HeaderField(MockCopy.header, mockCopy.name)) }
         var received: TransportResponse?
         defer {
             if request.method != "GET", let operationID = operationID(of: request) {
@@ -176,7 +178,7 @@ extension Recorder {
         while true {
             try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
             let started = ContinuousClock.now
-            let response: TransportResponse
+            var response: TransportResponse
             do throws(TransportError) {
                 response = try await transmit(permitted, timeout)
             } catch {
@@ -193,6 +195,7 @@ extension Recorder {
             }
             if isRecorded, let reason = response.repeatedAfter { noteRepeat(of: request, after: reason) }
             let exchange = recorded(request, response, took: ContinuousClock.now - started)
+            response = errorForms.inEnvelope(response)
             if await isLastingRefusal(request, exchange, timeout: timeout) { return (response, exchange, .zero) }
             switch step(after: exchange, isRecorded: isRecorded) {
             case .again(let pause): try await Self.pause(pause)
@@ -215,6 +218,7 @@ extension Recorder {
             requestHeaders: request.headers.map { .init($0.name, $0.value) }, requestBody: .whole(request.body),
             status: response?.status, responseHeaders: (response?.headers ?? []).map { .init($0.name, $0.value) },
             responseBody: .whole(response?.body ?? []), durationMilliseconds: took / .milliseconds(1))
+        exchange.isDocumentedError = response.map(errorForms.include) == true
         exchange.credentials = state.withLock { $0.credentials.kinds(in: request.headers, target) }
         return AddedHeaders(target.addedHeaders).masked(in: exchange)
     }

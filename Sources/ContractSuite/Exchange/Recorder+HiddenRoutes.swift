@@ -1,4 +1,6 @@
 import ContractReport
+import HTTPSyntax
+import OpenAPIContract
 import Scheduler0Client
 import Synchronization
 import WireJSON
@@ -74,7 +76,14 @@ extension Recorder {
             // The API itself returns 401 without a login.
             let read = TransportRequest(method: "GET", url: request.url, headers: [])
             guard let other = await tryRoute(read, timeout: timeout) else { return false }
-            return other.status == 403 && other.data == (try? JSON.parse(exchange.responseBody.bytes))?["data"]
+            return other.status == 403 && other.data == exchange.envelope?["data"]
+        case nil where exchange.status == 404:
+            // The API's own 404 cannot be about a row if the operation names none, or names the caller's account.
+            let named = RowID.named(by: request).first
+            if let named, named.collection == "accounts", named.id != RowID.unknown {
+                return request.headers["X-Account-ID"] == String(named.id)
+            }
+            return operation.builtIn?.response(for: 404) == nil
         default: return false
         }
     }

@@ -17,11 +17,13 @@ extension Recorder {
     func note(_ exchange: RecordedExchange, isDocumented: Bool, isHidden: Bool = false) {
         let operation = isDocumented ? operation(exchange.method, url: exchange.url) : nil
         let checked = operation.map { validator.check(exchange, of: $0) } ?? CheckedExchange(operation: nil)
-        let json = operation != nil ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
+        let json = operation != nil && !exchange.isDocumentedError ? checked.responseJSON : exchange.envelope
+        let isRefusedLoopbackWrite = LoopbackRefusal.mayExplain(exchange)
         let fault = RateLimit.fault(of: exchange)
         state.withLock { state in
             state.report.exchangeCount += 1
             state.last = Recorded(exchange: exchange, operationID: operation?.id, json: json)
+            if isRefusedLoopbackWrite { state.seen.hasRefusedLoopbackWrite = true }
             if let operation, state.routes.note(exchange, of: operation, isHidden: isHidden) {
                 state.seen.skipReason = SkipReason.missingRoute
                 return
@@ -35,7 +37,7 @@ extension Recorder {
             }
             state.seen.exhaustion = state.seen.exhaustion ?? Self.exhaustion(exchange.status, json)
             if let operation, let status = exchange.status {
-                state.report.coverage.record(operationID: operation.name, status: status, body: json)
+                state.report.coverage.record(operationID: operation.name, status: status, body: checked.responseJSON)
                 state.report.coverage.record(checked.input, operationID: operation.name)
                 state.report.addUnchecked(in: checked)
                 if status == 403 { noteRefusal(exchange, operation, &state) }

@@ -35,6 +35,8 @@ final class Recorder: Transport {
         var addedPaging = false
         /// Whether the check is of a route that a gateway may block or have no server for. That is then no outage.
         var routeMayBeAbsent = false
+        /// Whether a write that named a URL on loopback was refused.
+        var hasRefusedLoopbackWrite = false
     }
 
     struct State {
@@ -69,6 +71,10 @@ final class Recorder: Transport {
         var firstChanges: [String: String] = [:]
         /// The custom fields that an update has set, and that the server has then returned.
         var fieldsReadBack: Set<String> = []
+        /// The world of the mock to which the run's requests go.
+        var mockCopy: MockCopy?
+        /// Whether the server refuses webhook URLs on loopback, or nil if the run has had no reason to find out.
+        var refusesLoopback: Bool?
         var guarded = RowGuard.Memory()
         var created = CreatedRows()
         var credentials = IssuedCredentials()
@@ -91,6 +97,7 @@ final class Recorder: Transport {
     let target: SuiteTarget
     let inner: any Transport
     let validator: ResponseValidator
+    let errorForms: ErrorForms
     let state: Mutex<State>
     /// Identifies this run in the names of its rows. It is the start time in milliseconds, in hexadecimal.
     let runMark: String
@@ -117,6 +124,7 @@ final class Recorder: Transport {
         self.target = target
         inner = target.transport ?? HTTPTransport.shared
         validator = ResponseValidator(operations)
+        errorForms = ErrorForms(operations.usersDocument)
         runMark = String(startedAt.milliseconds, radix: 16)
         let document = operations.usersDocument
         var report = Report(
@@ -127,9 +135,7 @@ final class Recorder: Transport {
         report.baseline = options.baseline
         report.knownDeviations = ExpectedQuirks(options).deviations
         let pace = Pace(rate: options.rate, maximumWait: options.maximumWait)
-        let permissions = Permissions(
-            runsJobs: options.runsJobs, mayHarm: options.mayHarm, staysInAccount: target.staysInAccount)
-        state = Mutex(State(report: report, pace: pace, permissions: permissions))
+        state = Mutex(State(report: report, pace: pace, permissions: Permissions(options, target)))
     }
 
     // MARK: - Checks

@@ -16,6 +16,10 @@ struct ResponseValidator: Sendable {
         var checked = builtIn.checkResponse(exchange, of: operation.contract)
         // The user's document may give a row more fields, which the row then has here too.
         checked.response.removeAll { $0.keyword == "additionalProperties" }
+        // The same holds for the form of its errors, so only their status is judged.
+        if exchange.isDocumentedError, exchange.status.flatMap(operation.contract.response) != nil {
+            checked.response = []
+        }
         return checked
     }
 }

@@ -15,13 +15,18 @@ struct Session: Sendable {
         _ work: (ServerCheck, Scheduler0) async throws(CouldNotRun) -> Value
     ) async throws(CouldNotRun) -> Value {
         let server = ServerCheck(target: recorder.target, recorder: recorder, options: options)
-
+        let lock = RunLock(mark: recorder.runMark)
+        func finish() async {
+            await cleanUp()
+            await MockCopy.leave(recorder, timeout: options.timeout)
+            lock.release(hasLeftRows: !leftovers.isEmpty)
+        }
         do throws(CouldNotRun) {
             let value = try await work(server, server.client())
-            await cleanUp()
+            await finish()
             return value
         } catch {
-            await cleanUp()
+            await finish()
             throw CouldNotRun(([error.description] + aftermath + leftovers).joined(separator: "; "))
         }
     }

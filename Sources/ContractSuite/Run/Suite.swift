@@ -51,8 +51,8 @@ package struct Suite: Sendable {
         }
         let took = (ContinuousClock.now - started) / .milliseconds(1)
         let (leftovers, aftermath) = (session.leftovers, session.aftermath)
-        let (left, routes, availability) = recorder.state.withLock {
-            ($0.created.rows.count, $0.routes, $0.availability)
+        let (left, routes, availability, permissions) = recorder.state.withLock {
+            ($0.created.rows.count, $0.routes, $0.availability, $0.permissions)
         }
         recorder.change { report in
             report.durationMilliseconds = took
@@ -76,28 +76,17 @@ package struct Suite: Sendable {
             report.outage = report.outage ?? availability.outage(of: operations, given: routes)
             if report.outage == nil { report.noteWhatIsGone() }
             report.verdictRemarks = aftermath + report.verdictRemarks
-            if !report.isInterrupted { report.verdictRemarks += Self.largestGap(in: report, given: routes) }
+            guard !report.isInterrupted else { return }
+            report.incompleteness = JobGap(report: report, routes: routes, permissions: permissions)
+                .description(for: scenarios)
+            if report.incompleteness == nil, let reason = RunScenario.whyUnchecked(in: report) {
+                report.verdictRemarks.append("not checked: whether jobs run (\(reason))")
+            }
         }
         if let reasons = Self.whyNothingWasChecked(in: recorder.report) {
             throw CouldNotRun((["nothing was checked"] + reasons + leftovers).joined(separator: "; "))
         }
         return recorder.report
-    }
-
-    /// Names the largest thing that the run has not checked, with the remedy.
-    private static func largestGap(in report: Report, given routes: MissingRoutes) -> [String] {
-        guard let reason = RunScenario.whyUnchecked(in: report) else { return [] }
-        func firstMet(_ reasons: String...) -> String? {
-            reasons.first { reason in report.checks.contains { $0.outcome == .skipped(reason: reason) } }
-        }
-        let running = "not checked: whether jobs run"
-        if !routes.hasServed("createProject"),
-            let remedy = firstMet(SkipReason.systemProject, SkipReason.noScope(.write))
-        {
-            return ["no project or job was created (\(remedy))", running]
-        }
-        if let remedy = firstMet(SkipReason.noScope(.read)) { return ["no write was read back (\(remedy))", running] }
-        return ["\(running) (\(reason))"]
     }
 
     /// The reasons for which every check was skipped, or nil if the report has a result.
@@ -125,8 +114,7 @@ package struct Suite: Sendable {
         _ scenarios: [Scenario], _ session: Session, _ server: ServerCheck, _ client: Scheduler0
     ) async throws(CouldNotRun) -> Bool {
         let isAdmin = try await server.isAdmin(client)
-        let isMock = await MockProof(client: client, recorder: session.recorder, timeout: options.timeout).holds()
-        session.recorder.state.withLock { $0.permissions.isMock = isMock }
+        await session.admit(client)
         if isAdmin, scenarios.contains(where: Scenarios.createsJobs) { try await QuietWait.run(as: client, session) }
         let setup = AccountSetup(target: target, recorder: session.recorder, options: options)
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else {
@@ -156,6 +144,7 @@ package struct Suite: Sendable {
         do {
             callers = try await setup.callers(client, isAdmin: isAdmin)
             if recorder.end == Availability.noWrites { throw Stop() }
+            try await OtherRuns(recorder, timeout: options.timeout).yieldToEarlierRun()
             findings = recorder.endCheck().findings
         } catch let error as CouldNotRun {
             throw error

@@ -30,7 +30,9 @@ package struct SuiteOptions: Sendable {
     package var profile = Profile.documented
     /// Whether the run may spend executions in the user's account.
     package var runsJobs = false
-    /// Whether the cluster can be thrown away. ``Permissions`` says what that allows.
+    /// Whether the cluster is for testing, and nobody needs it meanwhile. ``Permissions`` says what that allows.
+    package var isTestCluster = false
+    /// Whether the cluster can be thrown away, which implies `isTestCluster`.
     package var mayHarm = false
     /// Is called before each scenario, with a line such as `scenario 3 of 39: routing`.
     package var announce: @Sendable (String) -> Void = { _ in }

@@ -29,7 +29,7 @@ enum UnseenResponses {
         for scope in callers.lacking.sorted(by: { $0.rawValue < $1.rawValue }) {
             report.notes.append("skipped everything that \(SkipReason.noScope(scope))")
         }
-        if let made = callers.accounts?.made, !made.isEmpty {
+        if let made = callers.accounts?.made, !made.isEmpty, !permissions.isMock || permissions.mayHarm {
             let ids = made.map(String.init).joined(separator: ", ")
             report.notes.append(
                 "accounts made: \(ids); accounts cannot be deleted, so later runs reuse them where possible")

@@ -98,9 +98,14 @@ final class QueueLead {
 }
 
 extension Session {
+    /// Without `--test-cluster`, a run creates no job on a node that would need the wait and the cure.
+    var curesRestartedNode: Bool {
+        options.guardsRestartedNode && recorder.permissions.isForTesting && !recorder.permissions.isMock
+    }
+
     /// Call this before the first request that creates a job.
     func catchUpWithQueue(_ callers: Callers) async throws(CouldNotRun) {
-        guard options.guardsRestartedNode, !recorder.permissions.isMock else { return }
+        guard curesRestartedNode else { return }
         try await runScenario("setup", callers) { test -> Result<Void, CouldNotRun> in
             do throws(CouldNotRun) { return .success(try await QueueLead(test).catchUp()) } catch {
                 return .failure(error)

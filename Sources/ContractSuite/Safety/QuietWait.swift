@@ -41,7 +41,7 @@ struct QuietWait {
 
     /// Call this before the run's first write.
     static func run(as admin: Scheduler0, _ session: Session) async throws(CouldNotRun) {
-        guard session.options.guardsRestartedNode, !session.recorder.permissions.isMock else { return }
+        guard session.curesRestartedNode else { return }
         var wait = QuietWait(admin, session)
         try await wait.untilQuiet()
     }

@@ -1,7 +1,19 @@
 /// What a request would affect if the server accepted it.
-enum Reach: CaseIterable, Sendable {
+enum Reach: Equatable, Sendable {
+    /// What only a cluster for testing can afford.
+    enum Cost: Sendable {
+        /// An account, which cannot be deleted.
+        case account
+        /// A text for a model or the classifier, which uses a monthly quota.
+        case model
+        /// A job, whose creation can end a single node that has been restarted.
+        case job
+    }
+
     /// Nothing, or only the suite's own rows and accounts.
     case ownRows
+    /// What `--test-cluster` allows.
+    case testCluster(Cost)
     /// The execution quota of the user's account.
     case usersExecutions
     /// The AI credit of the user's account.
@@ -26,13 +38,32 @@ enum Reach: CaseIterable, Sendable {
 
 /// How far a run may reach. `docs/real-clusters.md` has the same table.
 struct Permissions: Sendable {
-    /// Whether the server is proven to be this mock.
+    /// Whether the server is proven to be this mock. ``Session/admit(_:)`` decides that before the first write.
     var isMock = false
-    var runsJobs = false
-    var mayHarm = false
-    var staysInAccount = false
+    private let isTestCluster: Bool
+    let runsJobs: Bool
+    let mayHarm: Bool
+    private let hasAccountOption: Bool
+    /// Whether the server has several voters, or the user has said that a restart does not endanger it.
+    var survivesNewJobs: Bool
+    /// Why the run might exhaust the execution quota of the user's account, or nil if it has read that it cannot.
+    var quotaRisk: String? = SkipReason.unreadableQuota
     var hasOwnAccount = false
     var hasCleanedUp = false
+
+    init(_ options: SuiteOptions, _ target: SuiteTarget) {
+        isTestCluster = options.isTestCluster || options.mayHarm
+        runsJobs = options.runsJobs || options.mayHarm
+        mayHarm = options.mayHarm
+        hasAccountOption = target.staysInAccount
+        survivesNewJobs = !options.guardsRestartedNode
+    }
+
+    /// Whether the cluster is for testing, so that nobody needs it meanwhile.
+    var isForTesting: Bool { isTestCluster || isMock }
+
+    /// Whether the run must stay in the account that the user has named.
+    var staysInAccount: Bool { hasAccountOption || !isForTesting }
 
     /// Why the run may not reach so far, or nil if it may.
     func objection(to reach: Reach) -> String? {
@@ -40,11 +71,14 @@ struct Permissions: Sendable {
         if isMock, !reach.isUnknown { return nil }
         switch reach {
         case .ownRows: return nil
-        case .usersExecutions: return runsJobs || mayHarm ? nil : SkipReason.spendsExecutions
+        case .testCluster(.job) where survivesNewJobs: return nil
+        case .testCluster(let cost): return isTestCluster ? nil : SkipReason.needsTestCluster(cost)
+        case .usersExecutions where !runsJobs: return SkipReason.spendsExecutions
+        case .usersExecutions: return isTestCluster ? nil : quotaRisk
         case .usersCredit: return mayHarm ? nil : SkipReason.needsMayHarm("can spend AI credits")
         case .usersAccount: return SkipReason.changesUsersAccount
         case .handler: return mayHarm ? nil : SkipReason.needsMayHarm("can crash a request handler")
-        case .cluster where staysInAccount: return SkipReason.limitedToAccount
+        case .cluster where hasAccountOption: return SkipReason.limitedToAccount
         case .cluster: return mayHarm ? nil : SkipReason.needsMayHarm("destructive")
         case .unknown: return mayHarm && hasOwnAccount ? nil : SkipReason.unknownWrite
         case .unknownInUsersAccount: return SkipReason.unknownWrite

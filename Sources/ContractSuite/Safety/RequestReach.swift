@@ -26,15 +26,29 @@ struct RequestReach {
     func find() async -> Reach {
         if request.isRead { return query("limit")?.hasPrefix("-") == true ? .handler : .ownRows }
         guard let operation = recorder.operations.operation(request.method, path) else { return ofUndocumentedWrite }
+        if let cost = cost(of: operation), !recorder.permissions.allow(.testCluster(cost)) { return .testCluster(cost) }
         if operation.isCustom, let reach = ofCustomWrite { return reach }
         if path.hasPrefix("/cluster/") { return await ofClusterWrite() }
         if path.hasSuffix("/rotate-secret") { return .cluster }
         if await activatesFinishedJob() || body?.arrayValue?.contains(where: isFatalReport) == true {
             return .beyondRepair
         }
-        if recorder.target.staysInAccount, leavesAccount { return .cluster }
+        if recorder.permissions.staysInAccount, leavesAccount { return .cluster }
         if !isInSuitesAccount, let reach = await inUsersAccount() { return reach }
         return body?.isNull == true ? .handler : .ownRows
+    }
+
+    private func cost(of operation: SuiteOperation) -> Reach.Cost? {
+        switch operation.id {
+        // Even a request without a login or a job counts, so that no fault of the server lets one through.
+        case "createJobs", "scheduleFromPrompt": return .job
+        case "classifyPrompt", "classifyPromptIntent": return body?["prompt"] != nil ? .model : nil
+        case "analyzeSuggestions", "analyzeConversation": return body?["messages"]?[0] != nil ? .model : nil
+        case "createAccount":
+            let login = recorder.target.authentication?.headers ?? []
+            return body?["name"] != nil || login.allSatisfy(request.headers.contains) ? .account : nil
+        default: return nil
+        }
     }
 
     /// A faulty handler may ignore the unused ID, so only the account limits what a custom write can change. This is

@@ -161,7 +161,7 @@ struct RowGuard {
 
     /// Whether this value of `X-Account-ID` names an account that the suite has created, in this run or an earlier one.
     func isSuitesAccount(_ account: String?) -> Bool {
-        guard !recorder.target.staysInAccount, let id = account.flatMap({ Int64($0) }) else { return false }
+        guard !recorder.permissions.staysInAccount, let id = account.flatMap({ Int64($0) }) else { return false }
         return recorder.state.withLock { $0.guarded.own[RowID(collection: "accounts", id: id)] != nil }
     }
 
@@ -191,7 +191,7 @@ struct RowGuard {
         if isMarked(fields) { return true }
         let author = fields["createdBy"]?.stringValue ?? ""
         // A run that was killed leaves rows, which a later one may remove from the suite's own accounts.
-        if Self.isOfAnyRun(fields), !recorder.target.staysInAccount {
+        if Self.isOfAnyRun(fields), !recorder.permissions.staysInAccount {
             return await isInOwn("accounts", "accountId")
         }
         // Jobs and credentials have no name, so without `createdBy` they cannot carry the mark.

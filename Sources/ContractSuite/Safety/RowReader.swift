@@ -32,14 +32,15 @@ struct RowReader {
     func list(_ collection: String, filter: String = "", until isLast: ([JSON]) -> Bool = { _ in false }) async
         -> [JSON]?
     {
+        let size = recorder.pageSizes(of: collection).large
         var all: [JSON] = []
         while all.count < Self.searchedRows {
             let response = await get(
-                "/\(collection)?limit=100&offset=\(all.count)&orderBy=id&orderByDirection=DESC\(filter)")
+                "/\(collection)?limit=\(size)&offset=\(all.count)&orderBy=id&orderByDirection=DESC\(filter)")
             guard let response, response.status == 200, response.data.objectValue != nil else { return nil }
             let page = response.data[collection]?.arrayValue ?? []
             all += page
-            if page.count < 100 || isLast(page) { break }
+            if page.count < size || isLast(page) { break }
         }
         return all
     }

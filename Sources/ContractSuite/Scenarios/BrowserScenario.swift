@@ -7,17 +7,27 @@ import Scheduler0Client
 enum BrowserScenario {
     static let scenario = Scenario("browsers", "CORS headers") { test async throws(Stop) in
         let origin = HeaderField("Origin", "https://app.example")
-        for (name, path, caller) in [
-            ("a successful response allows other origins", "/projects", RawCaller.client(test.client)),
-            ("an error response allows other origins", "/projects", .nobody),
-        ] {
-            try await test.check(name, "listProjects") {
-                let answer = try await test.raw("GET", path, as: .headers(caller.headers + [origin]))
-                try allows(origin, answer, test)
-            }
+        var isAllowed = true
+        func requireAllowedOrigin() throws {
+            if !isAllowed { throw test.skipped(because: "the server's CORS rules do not allow \(origin.value)") }
+        }
+        try await test.check("a successful response allows other origins", "listProjects") {
+            let answer = try await test.raw(
+                "GET", "/projects", as: .headers(RawCaller.client(test.client).headers + [origin]))
+            // A server that lists its origins names one of those or none, or denies the request.
+            let values = answer.headers.values(of: "Access-Control-Allow-Origin")
+            isAllowed = values.count > 1 || values.contains { $0 == "*" || $0 == origin.value || $0.contains(",") }
+            if !isAllowed, answer.status == 403 { test.recorder.ignoreLastResponse() }
+            try requireAllowedOrigin()
+            try allows(origin, answer, test)
+        }
+        try await test.check("an error response allows other origins", "listProjects") {
+            try requireAllowedOrigin()
+            try allows(origin, await test.raw("GET", "/projects", as: .headers([origin])), test)
         }
         let asked = ["x-api-key", "x-secret-key", "x-account-id", "content-type"]
         try await test.check("a preflight is answered in full, or not at all") {
+            try requireAllowedOrigin()
             let preflight = [
                 origin, HeaderField("Access-Control-Request-Method", "POST"),
                 HeaderField("Access-Control-Request-Headers", asked.joined(separator: ",")),

@@ -51,7 +51,7 @@ enum ClusterStateScenario {
 
     /// Clears the mock's faults and turns on `state`, if there is one. It returns false if the server cannot do that.
     private static func become(_ state: String?, _ test: TestContext) async -> Bool {
-        let faults = "\(test.client.baseURL)/__admin/faults"
+        let faults = "\(test.recorder.controlURL)/faults"
         for (method, url) in [("DELETE", faults)] + (state.map { [("PUT", "\(faults)/\($0)")] } ?? []) {
             let request = TransportRequest(method: method, url: url, headers: [], body: [])
             let response = try? await test.recorder.unrecorded(request, timeout: test.options.timeout)

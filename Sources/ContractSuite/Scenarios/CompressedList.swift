@@ -13,7 +13,9 @@ struct CompressedList {
     private static let expected = "the same list with Accept-Encoding: gzip"
     private static let limitBytes = 64 << 20
 
-    private var path: String { "/\(collection)?limit=100&offset=0&orderBy=id&orderByDirection=DESC" }
+    private var path: String {
+        "/\(collection)?limit=\(test.recorder.pageSizes(of: collection).large)&offset=0&orderBy=id&orderByDirection=DESC"
+    }
 
     /// Call this while the list is long, because servers leave short responses uncompressed.
     func check() async throws(Stop) {

@@ -130,9 +130,10 @@ enum ExecutionScenario {
             try test.expectEqual(none.items.count, 0, "rows beyond the end:")
             try test.expectEqual(none.total, all.total, "the total all the same:")
         }
-        try await test.check("without limit a page of the log has 10 rows", "listExecutions") {
+        let size = test.recorder.pageSizes(of: "executions").standard
+        try await test.check("without limit a page of the log has \(size) rows", "listExecutions") {
             let page = try await client.listExecutions()
-            try test.expectEqual(page.limit, 10, "limit")
+            try test.expectEqual(page.limit, size, "limit")
         }
         try await test.check("without offset the log starts at its first row", "listExecutions") {
             try test.expectEqual(try await client.listExecutions().offset, 0, "offset")

@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -29,13 +30,18 @@ enum PagingScenario {
     static let scenario = Scenario("paging", "limits, offsets, orders and totals of the lists") {
         test async throws(Stop) in
         guard try await test.check("rows to list can be made", nil, { try await rows(test) }) != nil else { return }
-        for list in lists {
+        let hasJobs = test.permissions.allow(.testCluster(.job))
+        for list in lists where hasJobs || list.plural != "jobs" {
             try await limits(list, test)
             try await pages(list, test)
             try await orders(list, test)
             try await CompressedList(collection: list.plural, operationID: list.operationID, test: test).check()
         }
         try await typed(test)
+        if let reason = test.permissions.objection(to: .testCluster(.job)) {
+            return test.skip("/jobs is paged and ordered", "listJobs", because: reason)
+        }
+        try await jobsOfProject(test)
     }
 
     private static let rowCount = 12
@@ -72,15 +78,17 @@ enum PagingScenario {
         }
         // The jobs of one batch can have the same date.
         var made: [Job] = []
-        for batch in [jobs[..<(rowCount / 2)], jobs[(rowCount / 2)...]] {
+        for batch in [jobs[..<(rowCount / 2)], jobs[(rowCount / 2)...]] where test.permissions.allow(.testCluster(.job))
+        {
             made += try await test.made(by: client, Array(batch))
         }
         // Other scenarios check these updates, which only fill the columns of the last change.
-        for (index, author) in [(4, "b"), (9, "a"), (1, "c")] as [(Int, JSON)] where index < made.count {
-            var updates: [(path: String, body: JSON)] = [
-                ("/credentials/\(credentials[index])", ["modifiedBy": author]),
-                ("/jobs/\(made[index].id)", ["modifiedBy": author, "projectId": .int(made[index].projectID)]),
-            ]
+        for (index, author) in [(4, "b"), (9, "a"), (1, "c")] as [(Int, JSON)] {
+            var updates: [(path: String, body: JSON)] = [("/credentials/\(credentials[index])", ["modifiedBy": author])]
+            if index < made.count {
+                updates.append(
+                    ("/jobs/\(made[index].id)", ["modifiedBy": author, "projectId": .int(made[index].projectID)]))
+            }
             if let executor = executors[index] {
                 updates.append(
                     (
@@ -96,29 +104,38 @@ enum PagingScenario {
     }
 
     private static func limits(_ list: List, _ test: TestContext) async throws(Stop) {
+        let sizes = test.recorder.pageSizes(of: list.plural)
+        // A 429 for up to the usual size would be taken for a rate limit.
+        let tooMany = UInt64(max(sizes.maximum, PageSizes.usual)) + 1
+        let responses = test.operations[list.operationID]?.contract.responses.map(\.status) ?? []
         for (query, status, word) in [
-            ("limit=0", 400, "limit"), ("limit=abc", 400, "abc"), ("limit=1.5", 400, ""), ("limit=101", 429, "100"),
+            ("limit=0", 400, "limit"), ("limit=abc", 400, "abc"), ("limit=1.5", 400, ""),
+            ("limit=\(tooMany)", 429, "\(sizes.maximum)"),
             ("limit=-1", 429, ""), ("offset=abc", 400, "abc"), ("orderBy=nonsense", 400, "order by"),
             ("orderBy=id%3BSELECT%201", 400, "order by"), ("orderByDirection=sideways", 400, "direction"),
         ] {
             try await test.check("\(list.path)?\(query) is refused", list.operationID) {
-                try test.expect(try await test.raw("GET", "\(list.path)?\(query)"), status: status, word)
+                let response = try await test.raw("GET", "\(list.path)?\(query)")
+                // A document without that 429 leaves the status to its other errors.
+                if status == 429, !responses.contains(.exact(429)), [400, 422].contains(response.status) { return }
+                try test.expect(response, status: status, word)
             }
         }
         for (query, limit, offset) in [
-            ("", 10, 0), ("?limit=&offset=", 10, 0), ("?limit=100", 100, 0), ("?limit=1&offset=2", 1, 2),
-            ("?offset=3", 10, 3),
+            ("", sizes.standard, 0), ("?limit=&offset=", sizes.standard, 0),
+            ("?limit=\(sizes.maximum)", sizes.maximum, 0), ("?limit=1&offset=2", 1, 2),
+            ("?offset=3", sizes.standard, 3),
         ] {
             try await test.check("\(list.path)\(query) returns its limit, offset and total", list.operationID) {
                 let data = try test.expect(try await test.raw("GET", list.path + query), status: 200).data
                 test.recorder.skipIfPagingWasAdded()
-                try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
+                try test.expectEqual(data["limit"]?.intValue, limit, "limit")
 
                 let rows = data[list.plural]?.arrayValue ?? []
                 let total = data["total"]?.intValue ?? 0
                 try test.expect(total >= rowCount, "a total of \(rowCount) or more", found: total)
                 try test.expectEqual(
-                    rows.count, Int(min(Int64(limit), max(total - Int64(offset), 0))), "the number of rows:")
+                    rows.count, Int(min(limit, max(total - Int64(offset), 0))), "the number of rows:")
                 try test.expectEqual(data["offset"]?.intValue, Int64(offset), "offset")
             }
         }
@@ -193,6 +210,9 @@ enum PagingScenario {
             try test.expectEqual(Int64(names.count), first, "as many projects as the total says:")
             try test.expectEqual(Int64(Set(names).count), first, "each name once:")
         }
+    }
+
+    private static func jobsOfProject(_ test: TestContext) async throws(Stop) {
         try await test.check("jobs can be filtered by project", "listJobs") {
             let jobs = try await test.client.listJobs(.init(limit: 100, orderBy: .id, direction: .descending))
             let project = try test.require(jobs.items.first?.projectID, "a job")

@@ -74,10 +74,14 @@ enum PromptLogScenario {
             guard werePromptsSent else { throw test.skipped(because: "needs answered prompts") }
             try test.expectEqual(await client.listPromptRequests(.init(limit: 1)).items.count, 1, "entries:")
         }
-        for (query, limit) in [("", 25), ("?limit=0", 25), ("?limit=abc", 25), ("?limit=1000", 100), ("?limit=7", 7)] {
+        let sizes = test.recorder.pageSizes(of: "ai/prompt-requests")
+        for (query, limit) in [
+            ("", sizes.standard), ("?limit=0", sizes.standard), ("?limit=abc", sizes.standard),
+            ("?limit=1000", min(sizes.maximum, 1_000)), ("?limit=7", 7),
+        ] {
             try await test.check("/ai/prompt-requests\(query) is a page of \(limit)", "listPromptRequests") {
                 let data = try test.expect(try await test.raw("GET", "/ai/prompt-requests\(query)"), status: 200).data
-                try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
+                try test.expectEqual(data["limit"]?.intValue, limit, "limit")
             }
         }
         try await test.check("the old path returns the same log", "listAccountPromptRequests") {

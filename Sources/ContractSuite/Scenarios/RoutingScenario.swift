@@ -10,7 +10,8 @@ enum RoutingScenario {
         where test.operations.operation("GET", path) == nil {
             try await test.check("\(path) is not found") {
                 let answer = try await test.raw("GET", path, isDocumented: false)
-                try test.expect(answer, status: 404, "404 page not found")
+                try test.expect(answer, status: 404, answer.isDocumentedError ? "" : "404 page not found")
+                if answer.isDocumentedError { return }
                 let type = answer.header("Content-Type") ?? "none"
                 try test.expect(type.hasPrefix("text/plain"), "content type text/plain", found: type)
             }

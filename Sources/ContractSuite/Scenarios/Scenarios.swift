@@ -26,6 +26,11 @@ enum Scenarios {
     /// Whether a scenario creates jobs, or the probes that it needs do.
     static func createsJobs(_ scenario: Scenario) -> Bool { !withoutJobs.contains(scenario.name) }
 
+    /// Whether a scenario has checks that need a job.
+    static func needsJobs(_ scenario: Scenario) -> Bool {
+        createsJobs(scenario) && !["prompts", "cluster-states", "quotas"].contains(scenario.name)
+    }
+
     private static let withoutJobs: Set = [
         "freshness", "health", "routing", "authentication", "acting-as", "scopes", "account-header", "path-ids",
         "browsers", "wire-limits", "credentials", "executors", "test-invoke", "accounts", "ai-settings", "prompt-log",

@@ -36,7 +36,7 @@ struct SampleRows: Sendable {
     let executor: RowID
     let localExecutor: RowID
     let credential: RowID
-    /// A job of `executor`. Like the other, it starts in 2099.
+    /// A job of `executor`. Like the other, it starts in 2099. In a run that may create no job, both have an unused ID.
     let job: RowID
     let localJob: RowID
     let task: String
@@ -60,6 +60,11 @@ struct SampleRows: Sendable {
             let key = try await Caller.made(by: test.client, in: test.home.account, [.read], test.recorder)
             credential = RowID(collection: "credentials", id: key.credentialID)
             reader = key.client
+            guard test.permissions.allow(.testCluster(.job)) else {
+                let none = RowID(collection: "jobs", id: RowID.unknown)
+                (job, localJob, task) = (none, none, "")
+                return
+            }
             var distant = fixture.job(data: "webhook")
             distant.executorID = webhook.id
             task = try await test.submit([distant, fixture.job(data: "local")], by: test.client)
@@ -130,6 +135,10 @@ struct SampleRows: Sendable {
     }
 
     func send(_ request: Request) async throws -> RawResponse {
+        let namesJob = request.path.hasPrefix("/jobs") || request.fields?["jobId"] != nil
+        if namesJob, let reason = test.permissions.objection(to: .testCluster(.job)) {
+            throw test.skipped(because: reason)
+        }
         let isList = ["createJobs", "reportLocalExecutions"].contains(request.operationID)
         let body: JSON? = request.fields.map { isList ? [.object($0)] : .object($0) }
         let admin = request.path.hasPrefix("/accounts") ? test.callers.admin.map(RawCaller.client) : nil

@@ -12,8 +12,9 @@ package enum StateControl {
     }
 
     package static func getState(_ request: ControlRequest) throws -> HTTPResponse {
+        let names = request.parameters.text("only")?.split(separator: ",").map(String.init)
         // This is safe because a single reader asks for one piece at a time.
-        nonisolated(unsafe) let stream = try StateStream(request.world)
+        nonisolated(unsafe) let stream = try StateStream(request.world, only: names)
         return HTTPResponse(status: 200, headers: ControlResponse.headers, body: .pieces { try stream.next() })
     }
 

@@ -5,6 +5,9 @@ package import MockEngine
 
 extension HTTPRequest {
     package var isFromContractSuite: Bool { headers["User-Agent"]?.hasPrefix("scheduler0-mock/") == true }
+
+    /// On a mock, the suite works in a temporary world. Its requests to the API name that world in this header.
+    package static let suitesWorldHeader = "X-Mock-Contract-World"
 }
 
 extension Delivery {

@@ -16,13 +16,18 @@ final class StateStream {
     private var open: (table: StateTable, next: () throws -> Row?, isEmpty: Bool)?
     private var isOver = false
 
-    init(_ world: World) throws {
+    /// - Parameter names: The lists to write, or nil for all.
+    init(_ world: World, only names: [String]? = nil) throws {
         let (fields, all) = try world.engine.store.access { db in
             let document = StateDocument(world: world, db: db)
             return (try document.members(), document.tables)
         }
+        if let unknown = names?.first(where: { name in !all.contains { $0.name == name } }) {
+            let known = all.map(\.name).joined(separator: ", ")
+            throw ControlError(status: 400, error: "the state has no list \(unknown)", hint: "its lists are \(known)")
+        }
         view = try world.engine.store.view()
-        tables = all[...]
+        tables = all.filter { names?.contains($0.name) ?? true }[...]
         piece = Array(JSON.object(fields).serialized().dropLast())
     }
 

@@ -58,7 +58,6 @@ extension World {
         return (executors ?? []).filter { $0.type == .webhookURL }
     }
 
-
     /// Records the `Host` that a client used to reach this world. It survives a reset.
     package func noteAddress(host: String?) {
         if let host { engine.addresses.add(host: host) }

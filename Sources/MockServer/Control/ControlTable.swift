@@ -160,7 +160,8 @@ enum ControlTable {
             if case .server(let run) = operation.handler {
                 return try await run(ServerCall(call: call, headers: headers, name: name, worlds: worlds))
             }
-            let world = try await worlds.open(name, awaitsSeed: effect == .setsClock)
+            // The suite replaces its world's data at once. Until then, the seed's jobs could call the application.
+            let world = try await worlds.open(name, awaitsSeed: effect == .setsClock || name.isOfContractSuite)
             // This thread also serves other connections, so only quick work may run on it.
             let isQuick = effect == .resets && worlds.loadsSeedQuickly && world.actor.lane == nil
             if isQuick { return await operation.run(call, in: world) }

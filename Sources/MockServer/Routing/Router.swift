@@ -32,7 +32,14 @@ struct Router: Sendable {
     private func route(_ request: HTTPRequest) async -> HTTPResponse {
         if let clean = URLParts.cleaned(path: request.path) { return moved(request, to: clean) }
         switch Destination(path: request.path[...], flaskPrefix: worlds.flaskPrefix) {
-        case .api(let name, let path): return await callAPI(request.routed(to: path), world: name)
+        case .api(let name, let path):
+            var call = request.routed(to: path)
+            guard let chosen = call.header(HTTPRequest.suitesWorldHeader).flatMap({ WorldName($0) }),
+                chosen.isOfContractSuite
+            else { return await callAPI(call, world: name) }
+            // A recording of the request must not leave the world that replays it.
+            call.headers.removeAll { $0.name.lowercased() == HTTPRequest.suitesWorldHeader.lowercased() }
+            return await callAPI(call, world: chosen)
         case .flask(let name, let path):
             // This API requires no key, so web pages are kept out unless their origin is allowed.
             let cors = admin.pages.corsHeaders(for: request)

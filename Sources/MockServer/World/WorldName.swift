@@ -32,6 +32,9 @@ struct WorldName: Hashable, Sendable, Comparable, CustomStringConvertible {
     /// The prefix before `/api/v1` in this world's URLs.
     var basePath: String { self == .default ? "" : "/worlds/\(PercentEncoding.segment(text))" }
 
+    /// Whether it is a temporary world of the contract suite.
+    var isOfContractSuite: Bool { text.hasPrefix("contract-suite-") }
+
     /// The folder of this world's files. A long name is cut, since no file system takes more than 255 bytes.
     var folder: String { basePath.utf8.count <= 200 ? basePath : "\(basePath.prefix(180))-\(number)" }
 

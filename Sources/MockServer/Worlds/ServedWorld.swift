@@ -59,7 +59,8 @@ final class ServedWorld: Sendable {
             log.add(host)
             reports.add(host)
         }
-        let client: any DeliveryClient = instruments.replay == nil ? overHTTP : replay ?? ReplayClient(isReplaying: false)
+        let client: any DeliveryClient =
+            instruments.replay == nil ? overHTTP : replay ?? ReplayClient(isReplaying: false)
         if let replay { observers.append(replay) }
         let isAlias: @Sendable (String, Delivery.ID) -> Bool = { [aliases = recipe.aliases] text, _ in
             WorldName(text).map(aliases.resolve) == name

@@ -61,7 +61,9 @@ struct SchemaDraft {
         switch keyword {
         case "readOnly": rules.isReadOnly = value == true
         case "writeOnly": rules.isWriteOnly = value == true
-        case "default", "example": rules.examples.append(value)
+        case "default", "example":
+            rules.examples.append(value)
+            if keyword == "default" { rules.defaultValue = value }
         case "examples": rules.examples += value.arrayValue ?? []
         case "discriminator": rules.discriminator = discriminator(value)
         case "nullable" where compiler.dialect == .jsonSchema202012:

@@ -56,6 +56,7 @@ struct SchemaRules: Sendable {
     var discriminator: Discriminator?
     /// The values of `default`, `example` and `examples`, which constrain nothing.
     var examples: [JSON] = []
+    var defaultValue: JSON?
 
     /// The target of `$ref`, if the schema has no other validation keyword.
     fileprivate var onlyReference: Int? {

@@ -20,14 +20,17 @@ extension Scheduler0 {
         }
     }
 
-    private func followed(_ request: TransportRequest) async throws(Scheduler0Error) -> TransportResponse {
-        var request = request
+    private func followed(_ original: TransportRequest) async throws(Scheduler0Error) -> TransportResponse {
+        var request = original
         var redirects = 0
         while true {
             let response = try await once(request)
             guard (300..<400).contains(response.status) else { return response }
-            request.url = try Self.destination(of: response, to: request)
-            guard redirects < redirectLimit else { throw .redirected(to: request.url) }
+            let destination = try Self.destination(of: response, to: request)
+            guard redirects < redirectLimit, original.mayBeRedirected(from: request.url, to: destination) else {
+                throw .redirected(to: destination)
+            }
+            request.url = destination
             redirects += 1
         }
     }

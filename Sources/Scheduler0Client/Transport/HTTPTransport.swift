@@ -7,7 +7,6 @@ public struct HTTPTransport: Transport {
     /// The default transport, whose connections all clients in this process share.
     public static let shared = HTTPTransport()
 
-
     static let responseLimitBytes = 64 << 20
 
     private let client: HTTPClient

@@ -51,7 +51,9 @@ final class TestServer: Sendable {
 
     private func checkVersion() async throws {
         let version = try await ControlClient(baseURL: url).call("GET", "health")["version"]?.stringValue ?? "none"
-        if let problem = versionProblem(ofServer: url, version, for: "this package") { throw TestWorld.Failure(problem) }
+        if let problem = versionProblem(ofServer: url, version, for: "this package") {
+            throw TestWorld.Failure(problem)
+        }
     }
 
     /// A name that never repeats. It seeds its world's IDs, so it differs between runs only on a shared server.

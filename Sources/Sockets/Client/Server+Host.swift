@@ -8,6 +8,10 @@ extension HTTPAddress.Server {
     /// The host in lower case, without a trailing dot.
     package var canonicalHost: String { (host.hasSuffix(".") ? String(host.dropLast()) : host).lowercased() }
 
+    package func isSameOrigin(as other: Self) -> Bool {
+        (usesTLS, canonicalHost, port) == (other.usesTLS, other.canonicalHost, other.port)
+    }
+
     /// RFC 6761, 6.3: these names are loopback, whatever the resolver says.
     var isLocalhost: Bool { canonicalHost == "localhost" || canonicalHost.hasSuffix(".localhost") }
 

@@ -31,7 +31,6 @@ struct ControlClient: Sendable {
         "'scheduler0-mock \(command)\(chosenWorld.map { " --world \(ShellWord($0).text)" } ?? "")'"
     }
 
-
     /// Sends a request, and returns the response for the caller to decode.
     @discardableResult
     func call(_ method: String, _ path: String, _ body: JSON? = .none) throws -> ResponseField {
@@ -41,7 +40,6 @@ struct ControlClient: Sendable {
     func get<Value: ResponseValue>(_ path: String, as type: Value.Type) throws -> Value {
         try Value(from: call("GET", path))
     }
-
 
     func send(
         _ method: String, _ path: String, _ body: JSON? = .none, timeout: Duration = ControlClient.usualWait,

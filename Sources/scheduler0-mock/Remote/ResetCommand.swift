@@ -13,11 +13,11 @@ struct ResetCommand: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         var line = "Reset to the seed."
-            let result = try Remote.SeedReload(from: client.call("POST", "seed/reload"))
-            for warning in result.warnings { client.note("Warning: \(warning)") }
-            if !result.isReloaded, result.seedFile != nil { client.note(result.message) }
-            // Only a terminal gets the file's name, because scripts may compare the piped line.
-            if result.isReloaded, Terminal.current != nil { line = result.message }
+        let result = try Remote.SeedReload(from: client.call("POST", "seed/reload"))
+        for warning in result.warnings { client.note("Warning: \(warning)") }
+        if !result.isReloaded, result.seedFile != nil { client.note(result.message) }
+        // Only a terminal gets the file's name, because scripts may compare the piped line.
+        if result.isReloaded, Terminal.current != nil { line = result.message }
         let clock = try client.clock()
         client.print(["clock": clock.json], or: [line, ClockCommand.line(clock)])
     }

@@ -10,7 +10,6 @@ extension Environment {
         try value(given, flag).map(expandingHome)
     }
 
-
     /// A shell leaves the `~` in `--option=~/file` and in quotes, and so does a CI system in a variable.
     func expandingHome(_ path: String) -> String {
         guard path == "~" || path.hasPrefix("~/") else { return path }

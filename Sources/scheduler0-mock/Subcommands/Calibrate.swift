@@ -13,9 +13,9 @@ struct Calibrate: ParsableCommand {
             A quirk is a known difference between the real server and its documentation. Each one is probed through \
             the public API and printed as present, absent or undecided, with the reason. Pass the file of --output to \
             serve, exec, contract or proxy as --profile-file.
-            Credentials are read as for `contract`. By default the probes change only rows they create, run no jobs \
-            and spend no AI credits.
-            Exit codes: 0 done, 1 --check found a change, 2 the server could not be probed, 130 interrupted.
+            Credentials are read as for `contract`. By default the probes stay in the given account, change only rows \
+            they create, run no jobs, spend no AI credits and create no job on a single node.
+            Exit codes: 0 done, 1 --check found a change, 2 the server or its jobs could not be probed, 130 interrupted.
             """)
 
     @OptionGroup(title: "Server")
@@ -31,13 +31,20 @@ struct Calibrate: ParsableCommand {
         completion: .file())
     var check: String?
 
+    @Flag(
+        help: """
+            The cluster is for testing, and nobody needs it meanwhile: also create jobs on a single node and, as the \
+            operator without --account-id, work in an account of the suite's own, which cannot be deleted.
+            """)
+    var testCluster = false
+
     @Flag(help: "Also run the probes that spend executions of your own account.")
     var runJobs = false
 
     @Flag(
         help: """
             Only for a cluster that can be thrown away: also run probes that spend AI credits, crash a request handler \
-            or, without --account-id, request changes of cluster membership.
+            or, without --account-id, request changes of cluster membership. Implies --test-cluster.
             """)
     var mayHarm = false
 
@@ -57,6 +64,10 @@ struct Calibrate: ParsableCommand {
         guard !Self.decided(calibration).isEmpty else {
             throw CommandFailure.cannotStart("calibrate: no quirk could be decided")
         }
+        if let gap = calibration.incompleteness {
+            if let expected { _ = try Self.requireNoChange(calibration, since: expected, messages) }
+            throw CommandFailure.cannotStart("calibrate: \(gap)\(path == nil ? "" : "; no profile was written")")
+        }
         let isPartial = expected?.quirks.keys.contains { calibration.result(for: $0).outcome == .notProbed } == true
         if let file, isPartial, InputPaths.sources(of: file.path).contains("--check") {
             messages.write("kept \(file.path), because it has quirks that this run could not probe\n")
@@ -73,6 +84,7 @@ struct Calibrate: ParsableCommand {
 
     private func calibration(_ environment: Environment, _ expected: ProfileFile?) throws -> Calibration {
         var options = try pace.options(environment)
+        options.isTestCluster = try environment.isSet(testCluster, "test-cluster")
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
         options.runsJobs = try environment.isSet(runJobs, "run-jobs")
         options.guardsRestartedNode = expected?.guardsRestartedNode ?? true
@@ -141,7 +153,10 @@ struct Calibrate: ParsableCommand {
         return text.hasSuffix("\n") ? text : text + "\n"
     }
 
-    private static func compare(_ calibration: Calibration, with file: ProfileFile, _ messages: Standard) throws {
+    /// Prints what differs from the file, and throws if the server has changed.
+    private static func requireNoChange(_ calibration: Calibration, since file: ProfileFile, _ messages: Standard)
+        throws -> (unverified: [String], confirmed: Int)
+    {
         var (changed, unverified, confirmed): ([String], [String], Int) = ([], [], 0)
         if let was = file.apiLevel?.rawValue, let now = calibration.apiLevel, was != now {
             changed.append("apiLevel")
@@ -167,6 +182,11 @@ struct Calibrate: ParsableCommand {
         guard changed.isEmpty else {
             throw CommandFailure.checkFailed("calibrate: the server has changed: \(changed.joined(separator: ", "))")
         }
+        return (unverified, confirmed)
+    }
+
+    private static func compare(_ calibration: Calibration, with file: ProfileFile, _ messages: Standard) throws {
+        let (unverified, confirmed) = try requireNoChange(calibration, since: file, messages)
         guard unverified.isEmpty, confirmed > 0 else {
             throw CommandFailure.cannotStart(
                 "calibrate: only \(confirmed) of \(file.quirks.count) quirks could be verified; "

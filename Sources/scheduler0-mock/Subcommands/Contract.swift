@@ -13,12 +13,13 @@ struct Contract: ParsableCommand {
         abstract: "Check a server, or recorded traffic, against the contract.",
         discussion: """
             The URL and credentials are also read from SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
-            SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD, which `exec` sets for its command.
+            SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD, which `exec` sets for its command. \
+            They give no login if --base-url names another server.
             With --har, --base-url selects the requests to check.
-            With the operator's login or a key with scope admin, the suite runs in accounts of its own. With another key \
-            it runs in the given account and lists the checks it skipped.
+            By default the suite stays in the given account, sends no prompt, and creates no job on a single node. It \
+            lists the checks that it skipped. Against this mock it needs no option, and works in a temporary world.
             Violations with the same cause are reported as one finding. Those in a baseline do not fail the run.
-            Exit codes: 0 no violations, 1 violations, 2 nothing could be checked, 130 interrupted.
+            Exit codes: 0 no violations, 1 violations, 2 nothing or no job could be checked, 130 interrupted.
             """)
 
     @OptionGroup(title: "Server")
@@ -60,6 +61,13 @@ struct Contract: ParsableCommand {
     @Option(help: ArgumentHelp("Seed for scenario order and test data. (default: 0)", valueName: "number"))
     var seed: UInt64?
 
+    @Flag(
+        help: """
+            The cluster is for testing, and nobody needs it meanwhile: also create jobs on a single node, send prompts \
+            and, without --account-id, work in accounts of the suite's own, which cannot be deleted.
+            """)
+    var testCluster = false
+
     @Flag(help: "Let jobs run in your own account, which spends some of its executions.")
     var runJobs = false
 
@@ -67,7 +75,7 @@ struct Contract: ParsableCommand {
         help: """
             Only for a cluster that can be thrown away: also rotate secrets, restore a backup, exhaust quotas, crash \
             request handlers, and finally end the node. With --account-id, nothing that changes the cluster is sent. \
-            Against this mock, all of that runs without the option.
+            Implies --test-cluster.
             """)
     var mayHarm = false
 
@@ -148,6 +156,7 @@ struct Contract: ParsableCommand {
         options.failsFast = try environment.isSet(failFast, "fail-fast")
         if let value = try environment.value(seed, "seed") { options.seed = value }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
+        options.isTestCluster = try environment.isSet(testCluster, "test-cluster")
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
         options.runsJobs = try environment.isSet(runJobs, "run-jobs")
         // A terminal shows each check on a line that is overwritten.
@@ -182,6 +191,7 @@ struct Contract: ParsableCommand {
         try ReportFlags.write(result, to: destinations, environment)
         if isInterrupted { throw .exit(Interruptible.exitCode) }
         if result.hasFailed { throw .checkFailed("contract: \(TerminalReport(report).verdict)") }
+        if result.incompleteness != nil { throw .cannotStart("contract: \(TerminalReport(result).verdict)") }
     }
 
     // MARK: - Recorded traffic

@@ -41,7 +41,9 @@ struct OtherJobs {
     private var account: Int64 { request.account?.id ?? Self.anyAccount }
 
     private var state: State {
-        get { request.api.quirkState.otherJobs[account] ?? request.api.quirkState.otherJobs[Self.anyAccount] ?? State() }
+        get {
+            request.api.quirkState.otherJobs[account] ?? request.api.quirkState.otherJobs[Self.anyAccount] ?? State()
+        }
         nonmutating set { request.api.quirkState.otherJobs[account] = newValue }
     }
 

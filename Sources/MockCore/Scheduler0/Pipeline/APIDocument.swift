@@ -38,9 +38,9 @@ extension APIDocument {
         let content = response["content"]?["application/json"]
         var candidates = (content?["examples"]?.objectValue ?? [:]).compactMap { resolved($0.value) }
         let ofServer = candidates.filter { $0["summary"] == "profile server" }
-            let others = candidates.filter { $0["summary"] != "profile server" }
-            // A status that only the real server returns has no other example.
-            candidates = api.quirks.contains(.errorObjects) || others.isEmpty ? ofServer + others : others
+        let others = candidates.filter { $0["summary"] != "profile server" }
+        // A status that only the real server returns has no other example.
+        candidates = api.quirks.contains(.errorObjects) || others.isEmpty ? ofServer + others : others
         let examples = candidates.compactMap { $0["value"] }
         return content?["example"] ?? examples.first { $0["data"]?.objectValue != nil } ?? examples.first
     }

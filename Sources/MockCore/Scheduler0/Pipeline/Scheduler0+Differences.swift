@@ -27,7 +27,6 @@ extension Scheduler0 {
     /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.
     func expects(_ quirk: Quirk) -> Bool { differences.switches[quirk.name] != false }
 
-
     /// Builds the error response, and records the quirks that change its format as triggered.
     func response(to problem: Problem) -> HTTPResponse {
         if problem.allowed != nil { markTriggered(.noAllowHeader) }

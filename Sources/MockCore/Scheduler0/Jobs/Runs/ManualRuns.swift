@@ -51,7 +51,6 @@ struct ManualRuns {
             + "Next time, advance the clock by a second before a manual run"
     }
 
-
     private func lastScheduledRun(of job: Int64) throws -> Previous {
         let entry = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job)
         guard let entry, entry.hasBegun else { return Previous(at: entry?.lastRun, outcome: entry?.lastOutcome) }

@@ -31,9 +31,9 @@ struct PastRuns {
             let entry = PastRun(at: time ?? logged, succeeded: succeeded, attempts: 1)
             let isReported = (row[.uniqueID] as String?) != nil
             let isNew = try Self.add(entry, to: &jobs[job, default: []]) {
-                    // A first attempt, even of a manual run, is logged at the instant of its run.
-                    try isReported || logged != entry.at || Self.retriesAtOnce(job, db, options)
-                }
+                // A first attempt, even of a manual run, is logged at the instant of its run.
+                try isReported || logged != entry.at || Self.retriesAtOnce(job, db, options)
+            }
             if isNew { count += 1 }
         }
         if count > Self.maximumCount { forgetOldest() }
@@ -66,7 +66,6 @@ struct PastRuns {
         runs.insert(entry, at: sameTime.upperBound)
         return true
     }
-
 
     private mutating func forgetOldest() {
         for (job, runs) in jobs { jobs[job] = Array(runs.suffix((runs.count + 1) / 2)) }

@@ -34,7 +34,7 @@ struct WebhookCall {
         delivery.isInProcess = isInProcess
         delivery.isForHandler = isForwarded
         delivery.missesHandler = forwarding != nil && !isForwarded && executor.id == Forwarding.executorID
-        delivery.isForwarded = isForwarded || api.options.forwardTo != nil
+        delivery.isForwarded = isForwarded || api.options.forwardTo != nil && !executor.isOfContractSuite
         delivery.addresses = api.engine.addresses
         delivery.hintForUnknownPath = api.hintForUnknownPath(of: executor, forwardedTo: url)
         return delivery

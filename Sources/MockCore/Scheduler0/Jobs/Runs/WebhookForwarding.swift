@@ -3,6 +3,7 @@ extension Scheduler0 {
     ///
     /// - Returns: The URL, and whether it is the one of the world's ``Forwarding``.
     func webhookDestination(of executor: StoredExecutor) -> (url: String, isForwarded: Bool) {
+        if executor.isOfContractSuite { return (engine.absolute(executor.webhookURL), false) }
         let forwarding = shared.forwarding
         if let forwarding, let path = forwarding.path, executor.id == Forwarding.executorID {
             return (forwarding.base + path, true)
@@ -59,4 +60,9 @@ extension Scheduler0 {
         guard parts.isSinkPath, let host = parts.host else { return false }
         return host == URLParts(engine.absolute("/")).host || ["localhost", "127.0.0.1", "[::1]"].contains(host)
     }
+}
+
+extension StoredExecutor {
+    /// The application does not know the suite's jobs, so their webhooks are never forwarded.
+    var isOfContractSuite: Bool { createdBy.hasPrefix(JobRuns.suitesAuthor) }
 }
