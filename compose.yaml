@@ -3,8 +3,7 @@ services:
   scheduler0:
     build: .
     # With --database the jobs are still there after a restart. The current SDKs need API level 1.2.
-    # Webhooks reach only the hosts in --webhook-hosts. List each service that receives them, and this one for its sinks.
-    command: [serve, --database, /data/scheduler0.db, --api-level, "1.2", --webhook-hosts, "app,scheduler0"]
+    command: [serve, --database, /data/scheduler0.db, --api-level, "1.2"]
     volumes: [scheduler0:/data]
     # For you: the web UI, and the control API under /__admin.
     ports: ["127.0.0.1:7070:7070"]

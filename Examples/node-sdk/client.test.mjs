@@ -61,7 +61,7 @@ test("a repeated task's output is understood", async (t) => {
 
 test("a redirected write reaches the leader", async (t) => {
   const { world, client } = await setUp(t);
-  await world.fault("follower", { leader: world.url, times: 1 });
+  await world.fault("follower");
   await client.createJobs([JOB]);
   assert.equal((await world.jobs()).length, 1);
 });

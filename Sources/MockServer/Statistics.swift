@@ -51,7 +51,7 @@ public final class Statistics: Sendable {
     var unlistedHosts: Set<UnlistedHost> { hosts.withLock(\.self) }
 
     /// Whether a webhook is addressed to the host for the first time.
-    func isNew(_ host: UnlistedHost) -> Bool { hosts.withLock { $0.insert(host).inserted } }
+    func add(_ host: UnlistedHost) { hosts.withLock { _ = $0.insert(host) } }
 
     /// Whether the hint is given for the first time.
     func isNew(_ hint: String) -> Bool { reported.withLock { $0.hints.insert(hint).inserted } }

@@ -17,7 +17,7 @@ extension KnownSecrets {
     package var masker: SecretWalk {
         SecretWalk(known: self) { secret in
             switch secret.form {
-            case .text, .login: SecretWalk.hidden
+            case .text, .login, .segment: SecretWalk.hidden
             case .key: String(secret.value.prefix(min(4, secret.value.count / 3))) + SecretWalk.hidden
             case .number: "\"\(SecretWalk.hidden)\""
             }

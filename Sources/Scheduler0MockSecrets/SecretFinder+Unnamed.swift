@@ -1,6 +1,36 @@
 /// Secrets that their syntax gives away, although no field names them. A function that returns a place returns the one
 /// at which the scan goes on, or nil if the word begins no such secret.
 extension SecretFinder {
+    /// The segments after which the mock's own URLs have a name or an ID that a reader needs.
+    private static let ownSegments = ["/worlds/", "/__sink/", "/async-tasks/", "/scheduler/jobs/"]
+
+    /// Takes a JWT, or a key with a well-known prefix.
+    mutating func takeKey(_ word: Range<Int>) {
+        guard SecretShape.isKey(text[word]) else { return }
+        // A sentence may end after it, and a stand-in ends in asterisks.
+        let end = text.skipping(from: word.upperBound) { $0.isOne(of: "*") }
+        offer(word.lowerBound..<text.skippingBack(from: end) { $0.isOne(of: ".") }, .text)
+    }
+
+    /// Takes the tokens in the path that follows a place in a URL, and a session's ID after a semicolon.
+    mutating func takeTokens(inURLFrom start: Int) {
+        guard start >= endOfPath else { return }
+        endOfPath = text.skipping(from: start) { !$0.isBlank && !$0.isOne(of: "?#\"'\\<>,)") }
+        let path = ScannedText(text, start..<endOfPath)
+        var separator = path.skipping(from: start) { !$0.isOne(of: "/") }
+        while separator < path.end {
+            let first = separator + 1
+            separator = path.skipping(from: first) { !$0.isOne(of: "/;=") }
+            let segment = first..<max(first, path.skippingBack(from: separator) { $0.isOne(of: ".:") })
+            func follows(_ word: String) -> Bool {
+                first - word.utf8.count >= start && path.string(first - word.utf8.count..<first).lowercased() == word
+            }
+            let isSession = path[first - 1].isOne(of: "=") && (follows("sessionid=") || follows("sessid="))
+            if isSession || SecretShape.isToken(path[segment]) && !Self.ownSegments.contains(where: follows) {
+                offer(segment, .segment)
+            }
+        }
+    }
     /// Takes what is between `-----BEGIN RSA PRIVATE KEY-----` and its end.
     mutating func takePrivateKey(after word: Range<Int>) -> Int? {
         guard text.has("-----BEGIN", at: word.lowerBound) else { return nil }

@@ -191,7 +191,7 @@ extension SecretFinder {
 
     /// Returns whether the secret was replaced.
     @discardableResult
-    private mutating func offer(_ range: Range<Int>, _ form: Secret.Form, _ name: SecretName = .secret) -> Bool {
+    mutating func offer(_ range: Range<Int>, _ form: Secret.Form, _ name: SecretName = .secret) -> Bool {
         let secret = Secret(value: text.string(range), form: form, isCertain: name.isCertain)
         guard !range.isEmpty, let new = walk.replacement(secret) else { return false }
         edits.append(TextEdit(range: range, text: Array(new.utf8)))

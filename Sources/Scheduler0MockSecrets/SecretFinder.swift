@@ -21,7 +21,10 @@ struct SecretFinder {
     /// The last `@` in an address of a database driver.
     var endOfDriverLogin = 0
     private(set) var hasSeenCurl = false
-    private var endOfJSON = 0
+    private(set) var endOfJSON = 0
+    /// The end of the last path in which tokens were looked for.
+    var endOfPath = 0
+    var pair = Pair()
     private var isInSecretTable = false
 
     init(_ text: ScannedText, walk: SecretWalk, depth: Int = 0) {
@@ -51,7 +54,10 @@ struct SecretFinder {
     mutating func scan() {
         endOfJSON = depth < Self.maximumDepth ? text.endOfJSON : text.start
         var place = text.start
-        while place < endOfJSON { place = text[place].isOne(of: "\"") ? scanJSONString(at: place) : place + 1 }
+        while place < endOfJSON {
+            if text[place].isOne(of: "{}") { pair = Pair() }
+            place = text[place].isOne(of: "\"") ? scanJSONString(at: place) : place + 1
+        }
 
         let unescaped = decoded(endOfJSON..<text.end, .backslash)
         if place == text.start { place = scanLine(at: place) }
@@ -62,10 +68,14 @@ struct SecretFinder {
             } else if byte.beginsName || byte.isQuote && !text[place - 1].isOne(of: "\\") {
                 // Only the last reading decodes percent signs, or the work would double at each depth.
                 place = scanName(at: place, decodesValue: unescaped == nil)
-            } else if byte.isOne(of: ":"), text.has("://", at: place), let end = text.endOfLogin(from: place + 3) {
-                decoding(place + 3..<end, .percent) { $0.takeSecret($0.text.whole, .login) }
+            } else if byte.isOne(of: ":"), text.has("://", at: place) {
+                let login = text.endOfLogin(from: place + 3)
+                if let login { decoding(place + 3..<login, .percent) { $0.takeSecret($0.text.whole, .login) } }
+                if text[place - 1].isOne(of: "psPS") { takeTokens(inURLFrom: login ?? place + 3) }
                 place += 3
             } else {
+                if byte.isOne(of: "{}") { pair = Pair() }
+                if byte.isOne(of: "/"), text.has("/__sink/", at: place) { takeTokens(inURLFrom: place) }
                 if byte.isOne(of: "@") { takeDriverPassword(before: place) }
                 place += 1
             }
@@ -99,14 +109,21 @@ struct SecretFinder {
         // Most strings are one word, which cannot hold both a name and a value.
         if text.skipping(from: start + 1, while: \.beginsName) < closing {
             decoding(start + 1..<closing, .backslash) { $0.scan() }
+        } else if text[start + 1].isOne(of: "-"), let end = takeArgument(of: start + 1..<closing) {
+            return end
+        } else {
+            takeKey(start + 1..<closing)
         }
-        guard let field = text.field(at: start), let name = name(of: field) else { return closing + 1 }
+        guard let field = text.field(at: start) else { return closing + 1 }
+        takePair(with: field)
+        guard let name = name(of: field) else { return closing + 1 }
         return takeValue(from: field.end, name, in: .json)
     }
 
     /// Takes the line's value if the line is part of a secret object of YAML or TOML.
     private mutating func scanLine(at line: Int) -> Int {
         let start = text.content(ofLine: line)
+        if text[text.skipping(from: line, while: \.isSpace)].isOne(of: "-") { pair = Pair() }
         guard start >= endOfBareValue, !text[start].isOne(of: "#\n") else { return start }
         if start >= endOfSecretBlock, let parts = text.tableName(at: start) {
             isInSecretTable = parts.contains { SecretName($0) != nil }
@@ -124,7 +141,10 @@ struct SecretFinder {
     private mutating func scanName(at start: Int, decodesValue: Bool) -> Int {
         let next = text[start].isQuote ? start + 1 : text.endOfName(from: start)
         let word = start..<next
-        if text[start].isOne(of: "-"), let end = takePrivateKey(after: word) ?? takeCurlLogin(after: word) {
+        takeKey(word)
+        if text[start].isOne(of: "-"),
+            let end = takePrivateKey(after: word) ?? takeCurlLogin(after: word) ?? takeArgument(of: word)
+        {
             return end
         }
         guard let field = text.field(at: start) else {
@@ -138,6 +158,7 @@ struct SecretFinder {
         // Two stray quotes may have other fields between them.
         let isOneName = !text[start].isQuote || !text[field.name].contains { $0.isOne(of: ":=\n") }
         guard isOneName else { return next }
+        takePair(with: field)
         if let name = name(of: field), !text.isProse(field) {
             return takeValue(from: field.end, name, in: text.setting(of: field))
         }

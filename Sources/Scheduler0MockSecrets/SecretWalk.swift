@@ -4,6 +4,8 @@ package struct Secret {
         case text
         /// An API key, whose beginning may be shown.
         case key
+        /// A token in a URL's path.
+        case segment
         /// A JSON number.
         case number
         /// A whole `user:password`. If it gets no replacement, its password is offered next.

@@ -158,6 +158,9 @@ extension TestWorld.Fault {
     /// `classification`.
     public static let classifierDown = Self("classifier-down")
 
+    /// Redirects writes with 302 to the same world, which serves them as the leader. Reads work.
+    public static let follower = Self("follower")
+
     /// Redirects writes with 302 to the same path under `leader`, a base URL without `/api/v1`. Reads work.
     public static func follower(leader: String) -> Self {
         Self("follower").setting(["leader": .string(leader)])

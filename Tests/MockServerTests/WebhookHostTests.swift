@@ -30,6 +30,10 @@ struct WebhookHostTests {
         ("localhost", "http://0xC000020A", false),
         ("localhost", "http://[::ffff:192.0.2.10]", false),
         ("localhost", "http://[::2]", false),
+        ("localhost", "http://127.1", true),
+        ("localhost", "http://2130706433", true),
+        ("localhost", "http://[::ffff:127.0.0.1]", true),
+        ("192.0.2.10", "http://3221225994", true),
         ("app", "http://app:8000", true),
         ("app", "http://app.localhost", true),
         ("app", "http://webapp", false),
@@ -64,17 +68,28 @@ struct WebhookHostTests {
     }
 
     @Test(arguments: [
-        ("shop.app", "; app lists only the host of that name, and .app lists the whole domain"), ("shop.dev", ""),
+        ("shop.app", "; app lists only the host of that name, and .app lists the whole domain"),
+        ("shop.dev", "; to allow it, add it there or to SCHEDULER0_MOCK_WEBHOOK_HOSTS"),
     ])
     func aRefusalSaysHowToListADomain(host: String, advice: String) throws {
         #expect(try hosts("app").refusal(of: host) == "not sent to \(host), which is not in --webhook-hosts\(advice)")
     }
 
-    @Test(arguments: [("app", true), ("scheduler0", true), ("our-shop.vercel.app", false)])
-    func theListOfComposeHasOnlyItsServices(host: String, isAllowed: Bool) throws {
-        let file = URL(fileURLWithPath: #filePath).appendingPathComponent("../../../compose.yaml").standardized
-        let list = try #require(String(contentsOf: file, encoding: .utf8).firstMatch(of: /--webhook-hosts, "(.*)"/)?.1)
-        #expect(try hosts(String(list)).includes(#require(HTTPAddress("http://\(host)")?.server)) == isAllowed)
+    @Test(arguments: [
+        ("localhost:3000", true), ("127.1", true), ("[::1]", true), ("app:8000", true), ("my_app-2", true),
+        ("host.docker.internal", true), ("Target.Example:81", true), ("eu.target.example", false),
+        ("shop.example", false), ("shop.internal", false), ("ai.", false), ("192.0.2.10", false), ("3221225994", false),
+        ("0xC000020A", false), ("0300.0.2.10", false), ("[::ffff:192.0.2.10]", false), ("[2001:db8::1]", false),
+    ])
+    func withoutAListWebhooksStayOnThisMachine(host: String, isAllowed: Bool) throws {
+        let server = try #require(HTTPAddress("http://\(host)")?.server)
+        let target = HTTPAddress("http://target.example")?.server
+        #expect(WebhookHosts().includes(server, forwardingTo: target) == isAllowed)
+    }
+
+    @Test func forwardingDoesNotWidenAList() throws {
+        let target = try #require(HTTPAddress("http://target.example")?.server)
+        #expect(try !hosts("localhost").includes(target, forwardingTo: target))
     }
 
     @Test func noProxyStillTakesANameForItsDomain() throws {

@@ -86,7 +86,6 @@ def case_runner(cases, token, seen):
         for step in [TABLE["steps"][name] for name in case.get("do", []) if name != "fail"]:
             body = json.dumps(step["body"]) if "body" in step else ""
             body = body.replace("$CASE_RUNNER", f"http://{request.headers['Host']}")
-            body = body.replace("$OTHER_HOST", f"http://127.1:{request.server.server_port}")
             send(step["method"], world["url"] + step["path"], body, token)
         for path in case.get("has", {}).keys() - {"apiKey"}:
             world[path] = json.loads(send("GET", f"{world['url']}/__admin/{path}", token=token)[1])

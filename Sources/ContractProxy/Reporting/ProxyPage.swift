@@ -8,13 +8,18 @@ struct ProxyPage {
     static let prefix = "/__proxy"
 
     let report: ProxyReport
+    /// The name or address at which the proxy listens.
+    let ownHost: String
 
     static func isMeant(by target: String) -> Bool {
         let path = URLParts(requestTarget: target).path
         return path == prefix || path.hasPrefix(prefix + "/")
     }
 
-    func answer(_ method: HTTPMethod, _ target: String) -> LocalResponse {
+    func answer(_ method: HTTPMethod, _ target: String, host: String?) -> LocalResponse {
+        if let host = host.map(HostHeader.init), host.canBeRegistered, host.name != HostHeader(ownHost).name {
+            return Self.refusal(403, "the Host \(host.name) is not allowed", hint: "use localhost or an IP address")
+        }
         let url = URLParts(requestTarget: target)
         guard url.path == Self.prefix + "/report" else {
             return Self.refusal(404, "unknown path \(url.path)", hint: "the report is at GET \(Self.prefix)/report")

@@ -166,7 +166,8 @@ final class ClientConnection: ChannelInboundHandler {
                 json: ["error": "CONNECT is not supported", "hint": "use this proxy's address as the base URL"]
             )
         }
-        return ProxyPage(report: services.report).answer(head.method, head.uri)
+        let page = ProxyPage(report: services.report, ownHost: services.options.host)
+        return page.answer(head.method, head.uri, host: head.headers.first(name: "Host"))
     }
 
     // MARK: - Timeouts

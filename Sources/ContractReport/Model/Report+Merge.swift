@@ -40,7 +40,7 @@ extension Report {
         }
         if json["interrupted"]?.boolValue == true { isInterrupted = true }
         add(strictFailures: (json["strictFailures"]?.arrayValue ?? []).map(StrictFailure.init))
-        try unlistedHosts.merge(json["unlistedHosts"])
+        notes += try unlistedHosts.merge(json["unlistedHosts"]).filter { !notes.contains($0) }
         sweepRows += (json["sweep"]?.arrayValue ?? []).map { SweepRow($0) }
         notes += json.strings("notes").filter { !notes.contains($0) }
         for row in json["coverage"]?["rows"]?.arrayValue ?? [] {

@@ -63,9 +63,6 @@ package struct FaultEntry: Sendable {
 
     package static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
 
-    /// The URL to which the fault `follower` redirects unless it is given a leader.
-    package static let defaultLeader = "http://127.0.0.1:7080"
-
     package static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }
 
     /// The names in a list, which commas or white space separate. Each must be in the catalogue.
@@ -200,16 +197,14 @@ extension FaultEntry {
             there: "during an election"
         ) { _ in AdmissionFault.noLeader },
         FaultEntry(
-            "follower", .cluster, ["leader": .string(defaultLeader)],
-            example: ["leader": "http://127.0.0.1:7070", "times": 1],
+            "follower", .cluster, ["leader": nil],
             sees:
-                "Redirects writes to the leader with 302 (301 if the caller is another node); under "
-                + "`--profile server` the body has two JSON documents. Set `leader` to the world's own URL and `times` "
-                + "to 1, because nothing listens at the default, \(defaultLeader).",
+                "Redirects writes to the `leader` with 302 (301 if the caller is another node); under "
+                + "`--profile server` the body has two JSON documents. Without `leader`, that is the same world under "
+                + "`/__leader`.",
             there: "on every follower node"
         ) {
-            let leader = $0.text("leader") ?? ""
-            return AdmissionFault.follower(leader: leader.hasSuffix("/") ? String(leader.dropLast()) : leader)
+            AdmissionFault.follower(leader: $0.text("leader").map { $0.hasSuffix("/") ? String($0.dropLast()) : $0 })
         },
         FaultEntry(
             "write-failure", .cluster, sees: "500 `server not raft leader` for writes; reads work.",

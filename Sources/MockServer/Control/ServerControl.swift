@@ -28,7 +28,7 @@ enum ServerControl {
     static func webhookHosts(_ context: ServerCall) -> HTTPResponse {
         let list: JSON = context.worlds.webhookHosts.entries.map { .array($0.map(JSON.string)) } ?? .null
         let unlisted = context.worlds.statistics.unlistedHosts.sorted { $0.name < $1.name }.map { host -> JSON in
-            ["host": .string(host.name), "refused": .bool(host.isRefused), "warning": .string(host.warning)]
+            ["host": .string(host.name), "warning": .string(host.warning)]
         }
         return ControlResponse.json(["list": list, "unlistedHosts": .array(unlisted)])
     }

@@ -21,7 +21,7 @@ struct HTTPDeliveryClient: Sendable {
     private let client: HTTPClient
     private let ownServers: Set<HTTPAddress.Server>
     let hosts: WebhookHosts
-    /// Is told of each host that is neither this machine nor listed, before any connection to it.
+    /// Is told of each host that is refused.
     var noteUnlisted: @Sendable (UnlistedHost) -> Void = { _ in }
 
     /// - Parameters:
@@ -71,11 +71,10 @@ struct HTTPDeliveryClient: Sendable {
 
     /// Throws if the server may not connect to the host of `url`. Every webhook and every redirect passes here.
     private func admit(_ url: String, of delivery: Delivery) throws(DeliveryRequest.RequestError) {
-        guard let server = HTTPAddress(url)?.server, !hosts.includes(server) else { return }
-        let host = UnlistedHost(name: server.canonicalHost, isRefused: hosts.entries != nil)
-        let isChosen = delivery.isForwarded && HTTPAddress(delivery.url)?.server.canonicalHost == host.name
-        if host.isRefused || !isChosen { noteUnlisted(host) }
-        if host.isRefused { throw .unlisted(reason: hosts.refusal(of: host.name)) }
+        let target = delivery.isForwarded ? HTTPAddress(delivery.url)?.server : nil
+        guard let server = HTTPAddress(url)?.server, !hosts.includes(server, forwardingTo: target) else { return }
+        noteUnlisted(UnlistedHost(name: server.canonicalHost))
+        throw .unlisted(reason: hosts.refusal(of: server.canonicalHost))
     }
 
     /// Follows redirects and returns the final response. The time limit covers all requests together.

@@ -8,7 +8,7 @@ package struct WebhookHosts: Sendable {
 
     private static let thisMachine = ["localhost", "127.0.0.0/8", "::/127", "0.0.0.0"].map(HostPattern.listed)
 
-    /// The entries as they were given, or nil if there is no list and every host is called.
+    /// The entries as they were given, or nil if there is no list.
     let entries: [String]?
     private var patterns = Self.thisMachine
 
@@ -37,20 +37,38 @@ package struct WebhookHosts: Sendable {
     }
 
     /// Whether the server is this machine or on the list.
-    func includes(_ server: HTTPAddress.Server) -> Bool { patterns.contains { $0.covers(server) } }
+    ///
+    /// Without a list, this machine's containers count too, and so does the host to which the world forwards.
+    func includes(_ server: HTTPAddress.Server, forwardingTo target: HTTPAddress.Server? = nil) -> Bool {
+        if patterns.contains(where: { $0.covers(server) }) { return true }
+        return entries == nil && (server.isContainer || server.canonicalHost == target?.canonicalHost)
+    }
 
-    /// Why a webhook for this host is not sent.
+    /// Why a webhook for this host is not sent, and how to allow it.
     func refusal(of host: String) -> String {
+        guard entries != nil else {
+            return "not sent to \(host), which is another machine; to allow it, use --webhook-hosts \(host) "
+                + "or SCHEDULER0_MOCK_WEBHOOK_HOSTS=\(host)"
+        }
         let reason = "not sent to \(host), which is not in --webhook-hosts"
         guard let ending = host.split(separator: ".").last, patterns.contains(.name(String(ending))) else {
-            return reason
+            return "\(reason); to allow it, add it there or to SCHEDULER0_MOCK_WEBHOOK_HOSTS"
         }
         return "\(reason); \(ending) lists only the host of that name, and .\(ending) lists the whole domain"
     }
 
-    /// Whether this allows no host that `other` lacks.
+    /// Whether this allows no host that `other` lacks. Without a list, a world can forward to any host.
     func isWithin(_ other: WebhookHosts) -> Bool {
         (entries ?? ["*"]).map(HostPattern.listed).allSatisfy { own in other.patterns.contains { $0.covers(own) } }
+    }
+}
+
+extension HTTPAddress.Server {
+    /// Whether it is a name without a dot, as a service of Compose has, or a container's name for its machine.
+    fileprivate var isContainer: Bool {
+        let isPlainName = host.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
+        return isPlainName && address == nil
+            || ["host.docker.internal", "host.containers.internal"].contains(canonicalHost)
     }
 }
 

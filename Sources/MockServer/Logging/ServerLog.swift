@@ -67,12 +67,6 @@ struct ServerLog: WorldObserver {
         }
     }
 
-    /// Logs each host once per server. It is a notice, so that `exec` leaves it to its summary. A host that was refused
-    /// needs no line, because the failed webhook has one.
-    func add(_ host: UnlistedHost) {
-        if statistics.isNew(host), !host.isRefused { logger.notice("\(host.warning)", metadata: metadata) }
-    }
-
     func willStop(isDeleted: Bool, in turn: ObservedTurn) {
         if turn.world.quotaNotice != nil { statistics.quotaStops.add(1, ordering: .relaxed) }
     }

@@ -6,10 +6,25 @@ extension Recording {
     mutating func upgradeSteps() {
         if revision < 14 { markWebhooksForOwnSinks() }
         for (index, step) in steps.enumerated() where revision < 16 {
-            guard case .request(.control, let request) = step.action, request.path == "/cluster" else { continue }
+            guard case .request(.control, let request) = step.action else { continue }
+            steps[index].action = .request(.control, Self.namingLeader(in: request))
+            guard request.path == "/cluster" else { continue }
             let isApplied = request.method == "PUT" && step.response?.outcome.succeeded == true
-            steps[index].substitutes = isApplied ? Self.faultRequests(forClusterState: request.body) : []
+            steps[index].substitutes =
+                isApplied ? Self.faultRequests(forClusterState: request.body).map(Self.namingLeader) : []
         }
+    }
+
+    /// The fault `follower` without a leader redirected to this address.
+    private static func namingLeader(in request: HTTPRequest) -> HTTPRequest {
+        guard request.method == "PUT", request.path.hasPrefix("/faults/"),
+            var fault = request.body.isEmpty ? [:] : (try? JSON.parse(request.body))?.objectValue,
+            fault["fault"].map({ $0 == "follower" }) ?? (request.path == "/faults/follower"), fault["leader"] == .none
+        else { return request }
+        fault["leader"] = "http://127.0.0.1:7080"
+        var named = request
+        named.body = JSON.object(fault).serialized()
+        return named
     }
 
     /// Some of these webhooks went over HTTP, and were then a step together with their arrival at the sink.

@@ -7,7 +7,7 @@ import WireJSON
 
 /// Finds the hazard `lost-write`. A write is reported when a follower redirects it, and withdrawn when it comes again.
 ///
-/// There is one for the whole server, because the leader is usually another world.
+/// There is one for the whole server, because the leader can be another world.
 final class RedirectedWrites: Sendable {
     private struct Write {
         let world: WorldName
@@ -62,7 +62,6 @@ extension RequestRow {
         guard status == 301 || status == 302, let location = responseHeaders["Location"] else { return nil }
         let leader = URLParts(location)
         func port(_ address: String?) -> Substring? { address?.split(separator: ":").last }
-        let isOurs = port(leader.hostAndPort) == port(call.headers["Host"])
-        return isOurs || leader.origin == FaultEntry.defaultLeader ? leader : nil
+        return port(leader.hostAndPort) == port(call.headers["Host"]) ? leader : nil
     }
 }

@@ -30,31 +30,14 @@ struct BrowserGuard: Sendable {
         if let origin, (URLParts(origin).authority ?? origin).lowercased() != host?.lowercased() {
             return .foreignPage(origin: origin)
         }
-        guard let host, !isOwn(Self.name(host)) else { return nil }
-        return .foreignHost(Self.name(host))
-    }
-
-    private func isOwn(_ name: String) -> Bool {
-        !name.contains(".") || Self.isAddress(name) || name.hasSuffix(".localhost") || name == "host.docker.internal"
-            || allowedHosts.contains { ServerOptions.hostName(in: $0) == name }
-    }
-
-    /// Returns a host name in lower case, without its port or trailing dot.
-    fileprivate static func name(_ host: String) -> String {
-        guard !host.hasPrefix("[") else { return host }
-        let name = host.lowercased().prefix { $0 != ":" }
-        return String(name.hasSuffix(".") ? name.dropLast() : name)
-    }
-
-    private static func isAddress(_ name: String) -> Bool {
-        let parts = name.split(separator: ".", omittingEmptySubsequences: false)
-        return name.hasPrefix("[") || (parts.count == 4 && parts.allSatisfy { UInt8($0) != nil })
+        guard let host = host.map(HostHeader.init), host.canBeRegistered else { return nil }
+        return allowedHosts.contains { ServerOptions.hostName(in: $0) == host.name } ? nil : .foreignHost(host.name)
     }
 }
 
 extension ServerOptions {
     /// The name in an entry of `allowedHosts`, which may be written with a port or as a URL.
     package static func hostName(in entry: String) -> String {
-        BrowserGuard.name(URLParts(entry).hostAndPort ?? URLParts("//\(entry)").hostAndPort ?? entry)
+        HostHeader(URLParts(entry).hostAndPort ?? URLParts("//\(entry)").hostAndPort ?? entry).name
     }
 }

@@ -1,3 +1,5 @@
+import MockCore
+
 import OpenAPIContract
 
 /// The part of the server that handles a path.
@@ -6,6 +8,8 @@ import OpenAPIContract
 enum Destination: Equatable {
     /// `/api/v1/…`: the API of a world.
     case api(WorldName, path: Substring)
+    /// `/__leader/api/v1/…`: the same API, where the fault `follower` redirects to.
+    case leader(WorldName, path: Substring)
     /// `/scheduler…` or a custom prefix: a world's Flask-APScheduler API. `path` always begins with `/scheduler`.
     case flask(WorldName, path: String)
     /// `/__admin/…`: the control API of a world; `path` is what follows `/__admin`.
@@ -44,6 +48,9 @@ enum Destination: Equatable {
             return .flask(world, path: "/scheduler\(rest)")
         }
         if path.after("/api/v1/") != nil || path == "/api/v1" { return .api(world, path: path) }
+        if let rest = path.after(HTTPRequest.leaderPrefix), rest.hasPrefix("/api/v1/") {
+            return .leader(world, path: rest)
+        }
         if path == "/__admin" { return .admin(world, path: "") }
         if path.hasPrefix("/__admin/") { return .admin(world, path: path.dropFirst("/__admin".count)) }
         if let name = path.after("/__sink/")?.prefix(while: { $0 != "/" }), !name.isEmpty {

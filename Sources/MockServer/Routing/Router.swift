@@ -40,6 +40,10 @@ struct Router: Sendable {
             // A recording of the request must not leave the world that replays it.
             call.headers.removeAll { $0.name.lowercased() == HTTPRequest.suitesWorldHeader.lowercased() }
             return await callAPI(call, world: chosen)
+        case .leader(let name, let path):
+            var call = request.routed(to: path)
+            call.headers.append((HTTPRequest.leaderHeader, "true"))
+            return await callAPI(call, world: name)
         case .flask(let name, let path):
             // This API requires no key, so web pages are kept out unless their origin is allowed.
             let cors = admin.pages.corsHeaders(for: request)

@@ -21,6 +21,11 @@ final class DataFileLock: Sendable {
     private let descriptor: CInt
 
     init(_ path: String) throws(StartError) {
+        // SQLite would open another file than this one, or none.
+        if path == ":memory:" || path.hasPrefix("file:") {
+            throw StartError(
+                "the database \(path) is not a path; give a file, or no database to keep the data in memory")
+        }
         // Only its owner may read the database, because it holds secrets.
         descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else {

@@ -25,7 +25,8 @@ public struct ServerOptions: Sendable {
     /// A PEM file with certificate authorities to trust for webhooks, in addition to the system's.
     public var caFile: String?
     /// With a list, webhooks and their redirects reach only this machine, the host of `world.forwardTo` and these hosts.
-    /// An entry is a domain with its subdomains, an IP address, a CIDR block or `*`. With nil, every host is called.
+    /// An entry is a domain with its subdomains, an IP address, a CIDR block or `*`. With nil, they reach this
+    /// machine, its containers, and the host to which a world forwards.
     public var webhookHosts: [String]?
     public var limits = WireLimits()
     /// The maximum number of worlds, not counting the default one. An idle world takes about 20 KiB.

@@ -55,8 +55,8 @@ final class ServedWorld: Sendable {
             sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
         ]
         var overHTTP = recipe.deliveryClient
-        overHTTP.noteUnlisted = { [reports] host in
-            log.add(host)
+        overHTTP.noteUnlisted = { [reports, statistics = recipe.statistics] host in
+            statistics.add(host)
             reports.add(host)
         }
         let client: any DeliveryClient =

@@ -37,7 +37,7 @@ package enum HostPattern: Hashable, Sendable {
 
     /// Judges the host as it is written, without a DNS lookup.
     package func covers(_ server: HTTPAddress.Server) -> Bool {
-        guard let address = HTTPAddress.Server.addressBytes(server.host) else {
+        guard let address = server.address else {
             // An IPv6 address with a zone is in no domain, however its zone ends.
             return server.host.contains(":") ? self == .everything : covers(.name(server.canonicalHost))
         }

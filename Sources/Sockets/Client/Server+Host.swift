@@ -17,9 +17,17 @@ extension HTTPAddress.Server {
 
     /// Includes the unspecified addresses, which also connect to this machine.
     package var isLoopback: Bool {
-        guard let bytes = Self.addressBytes(host) else { return isLocalhost }
+        guard let bytes = address else { return isLocalhost }
         if bytes.count == 4 { return bytes[0] == 127 || bytes == [0, 0, 0, 0] }
         return bytes.dropLast().allSatisfy { $0 == 0 } && bytes[15] <= 1
+    }
+
+    /// The IP address that the host stands for in any notation, such as `127.1`, `2130706433` or `::ffff:127.0.0.1`.
+    package var address: [UInt8]? {
+        var legacy = in_addr()
+        if inet_aton(host, &legacy) != 0 { return withUnsafeBytes(of: legacy.s_addr) { Array($0) } }
+        guard let bytes = Self.addressBytes(host) else { return nil }
+        return bytes.starts(with: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255]) ? Array(bytes.suffix(4)) : bytes
     }
 
     /// The 4 or 16 bytes of an IP address; nil for a name.

@@ -115,7 +115,7 @@ struct ExportedSeed: Sendable {
         if copy["type"] == "webhook_url" {
             let url = row["webhookUrl"]?.stringValue ?? ""
             if URLParts(url).userInfo != nil { notes.append("\(name): the login in the webhookUrl was removed") }
-            copy["webhookUrl"] = .string(HTTPAddress(url)?.target ?? "/")
+            copy["webhookUrl"] = .string("/__sink/executor-\(row.number("id"))\(HTTPAddress(url)?.target ?? "/")")
         }
         copy = secrets.cleaned(copy, kind: "executor")
         if let url = copy["cloudResourceUrl"]?.stringValue, let query = url.firstIndex(of: "?") {
@@ -127,7 +127,6 @@ struct ExportedSeed: Sendable {
         if !kept.isEmpty {
             notes.append("\(name): these query parameters of its URL were kept: \(kept.joined(separator: ", "))")
         }
-        copy["webhookUrl"] = .string("/__sink/executor-\(row.number("id"))/\(target.trimmingPrefix("/"))")
         return copy
     }
 

@@ -5,7 +5,7 @@ import WireJSON
 /// Removes the secrets from the rows of an export, and remembers where.
 struct SecretRemoval: Sendable {
     static let removed = "REMOVED"
-    /// The fields that `--keep-data` copies unchanged.
+    /// The fields that `--keep-data` copies unchanged. It also keeps the path of every URL.
     private static let dataFields = ["data", "command"]
     /// These fields have values that the API defines. One that happens to equal a secret must stay, or the seed would
     /// not load.
@@ -26,7 +26,9 @@ struct SecretRemoval: Sendable {
         var known = KnownSecrets()
         let collector = SecretWalk { secret in
             let replacement = Double(secret.value) == nil ? Self.removed : "0"
-            if secret.isSecretAnywhere { known.add(secret.value, replacement: replacement) }
+            if secret.isSecretAnywhere, !(keepsData && secret.form == .segment) {
+                known.add(secret.value, replacement: replacement)
+            }
             return nil
         }
         for row in rows { _ = collector.rewrite(row.serialized()) }
@@ -50,8 +52,8 @@ struct SecretRemoval: Sendable {
         var result = row
         for (field, value) in row where !(keepsData && Self.dataFields.contains(field)) {
             let text = value.serialized(escapingHTML: false)
-            let named = Self.removing(text, KnownSecrets())
-            let all = Self.fixedFields.contains(field) || value.intValue != nil ? named : Self.removing(text, known)
+            let named = removing(text, KnownSecrets())
+            let all = Self.fixedFields.contains(field) || value.intValue != nil ? named : removing(text, known)
             guard all != text else { continue }
             result[field] = (try? JSON.parse(all)) ?? .string(Self.removed)
             let id = row["id"]?.intValue ?? 0
@@ -63,7 +65,10 @@ struct SecretRemoval: Sendable {
         return result
     }
 
-    private static func removing(_ json: [UInt8], _ known: KnownSecrets) -> [UInt8] {
-        SecretWalk(known: known) { $0.form == .number ? "0" : removed }.rewrite(json)
+    private func removing(_ json: [UInt8], _ known: KnownSecrets) -> [UInt8] {
+        SecretWalk(known: known) { [keepsData] secret in
+            if keepsData, secret.form == .segment { return nil }
+            return secret.form == .number ? "0" : Self.removed
+        }.rewrite(json)
     }
 }

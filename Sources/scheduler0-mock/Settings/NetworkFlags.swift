@@ -7,8 +7,8 @@ import Scheduler0MockUserInput
 struct NetworkFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Send webhooks only to this machine and these hosts, separated by commas; localhost allows no other. "
-                + "(default: any host)", valueName: "list"))
+            "The hosts besides this machine that webhooks may reach, separated by commas; * allows all. "
+                + "(default: this machine's containers)", valueName: "list"))
     var webhookHosts: [String] = []
 
     @Option(

@@ -62,7 +62,7 @@ struct FaultList: ParsableCommand {
 
         | Field | Meaning |
         |---|---|
-        | the fault's parameters | the tables below show their defaults, except for `follower` |
+        | the fault's parameters | the tables below show their defaults |
         | `times` | apply at most this many times; unlimited by default |
         | `after` | skip this many matches first |
         | `every` | then apply to every n-th match |

@@ -10,7 +10,7 @@ import pytest
 
 from ..files import real_files
 from ..receivers import threads  # noqa: F401 (imported before a fixture can patch `threading`)
-from . import hooks
+from . import hooks, shell_variables
 from .keys import TITLE, WORLDS  # noqa: F401 (both have been importable from pytest_plugin)
 from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
     CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, check_tls, choose, detect_exec,
@@ -36,6 +36,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Runs before pytest-django reads its settings."""
     detect_exec(early_config)
     limit_webhook_hosts(early_config)
+    shell_variables.watch(early_config)
     if lines := environment_lines(early_config):
         from .environment import Environment
 

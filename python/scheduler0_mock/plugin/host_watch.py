@@ -1,4 +1,4 @@
-"""Names the other machines to which a test's own server has sent webhooks, or has refused to."""
+"""Names the other machines to which a test's own server has refused to send webhooks."""
 
 import os
 from contextlib import suppress

@@ -36,7 +36,7 @@ OPTIONS = {
     "token": "the admin token of that server",
     "binary": "the server executable to use instead of the bundled one",
     "tls": "serve HTTPS: a world's url is https://, client() trusts it, and ca_file is for other clients",
-    "webhook_hosts": "send webhooks only to this machine and these hosts; localhost allows no other (default: any)",
+    "webhook_hosts": "the hosts besides this machine that webhooks may reach, or * (default: its containers)",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",

@@ -24,7 +24,7 @@ _STOPPED_KEY = "scheduler0_mock_stopped"
 #: The server's warnings about options and variables that have no effect.
 _WARNINGS = pytest.StashKey[set[str]]()
 _WARNINGS_KEY = "scheduler0_mock_warnings"
-#: The warning for each host that a test's own server has called or refused.
+#: The warning for each host that a test's own server has refused.
 _HOSTS = pytest.StashKey[Dict[str, str]]()
 _HOSTS_KEY = "scheduler0_mock_hosts"
 _UNUSED_KEY = "scheduler0_mock_unused"

@@ -14,8 +14,9 @@ enum Health {
         case .candidate:
             state = "Candidate"
             leader = ("", "")
-        case .follower(let url):
-            state = "Follower"
+        case .follower(let given):
+            state = request.call.isForLeader ? "Leader" : "Follower"
+            let url = given ?? request.api.ownLeader(for: request.call)
             let address = url.split(separator: "/", maxSplits: 1).last?.drop { $0 == "/" } ?? ""
             leader = (String(try request.raft.otherNodeID(at: url)), String(address))
         }

@@ -7,8 +7,8 @@ struct Raft {
     enum Role: Equatable {
         case leader
         case candidate
-        /// `leader` is the leader's base URL.
-        case follower(leader: String)
+        /// `leader` is the leader's base URL, or nil if this world also plays the leader.
+        case follower(leader: String?)
         case shutdown
     }
 

@@ -14,8 +14,8 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
     case leaderNotReady
     /// An election is under way.
     case noLeader
-    /// Another node is the leader, and writes are redirected to it.
-    case follower(leader: String)
+    /// Another node is the leader, and writes are redirected to it. Without a URL, this world also plays that node.
+    case follower(leader: String?)
     /// The write reaches the Raft log and fails there.
     case writeFailure
     /// The old leader rejects the first write, and the new leader is not ready for the following ones.
@@ -39,7 +39,8 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
 
     /// The response that replaces the handler's, or nil if the fault lets the request through. `number` is 1 the first
     /// time that the fault applies.
-    func response(to route: Route, _ call: HTTPRequest, number: Int64) -> HTTPResponse? {
+    func response(to route: Route, _ call: HTTPRequest, number: Int64, ownLeader: String = "") -> HTTPResponse? {
+        if case .follower = self, call.isForLeader { return nil }
         if self == .keyRevoked { return route.isOpen ? nil : .failure("credential expired", status: 401) }
         if route.bypassesLeaderCheck { return route.writes ? responseOfClusterNode(route) : nil }
         if self == .starting { return Self.unavailable("peer cannot accept requests") }
@@ -49,7 +50,7 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
         case .keyRevoked, .starting: nil
         case .leaderNotReady: Self.noService(notReady)
         case .noLeader: Self.noService("failed to parse leader node id in etcd")
-        case .follower(let leader): Self.redirect(to: leader, call)
+        case .follower(let leader): Self.redirect(to: leader ?? ownLeader, call)
         case .writeFailure: Self.notLeader
         case .leaderChange: number == 1 ? Self.notLeader : Self.noService(notReady)
         }
@@ -86,15 +87,29 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
     }
 }
 
+extension HTTPRequest {
+    /// Under this prefix, a world serves its API as the leader of its own followers.
+    package static let leaderPrefix = "/__leader"
+    /// The router marks such a request with this header, which a recording keeps.
+    package static let leaderHeader = "X-Mock-Leader"
+
+    var isForLeader: Bool { header(Self.leaderHeader) != nil }
+}
+
 extension Scheduler0 {
+    /// The base URL at which this client reaches the world as the leader.
+    func ownLeader(for call: HTTPRequest) -> String {
+        engine.addresses.url(at: call.header("Host")) + HTTPRequest.leaderPrefix
+    }
     /// The response of a fault that rejects the request, or nil if none does.
     func gate(_ route: Route, _ call: HTTPRequest) -> HTTPResponse? {
         let triggered = engine.triggerFault(AdmissionFault.self, call.faultSubject(route.operation)) {
             $0.response(to: route, call, number: 1) != nil
         }
-        guard let triggered, let response = triggered.effect.response(to: route, call, number: triggered.number) else {
-            return nil
-        }
+        guard let triggered,
+            let response = triggered.effect.response(
+                to: route, call, number: triggered.number, ownLeader: ownLeader(for: call))
+        else { return nil }
         // The real server still runs the handler after it has written the redirect.
         // Read in source: server-behaviour 2.6, row 4f.
         guard response.status == 302, markTriggered(.followersAnswerTwice) else { return response }

@@ -1,0 +1,49 @@
+/// Secrets whose name stands beside them: `--token x`, and `{"name": "token", "value": "x"}` in any order.
+extension SecretFinder {
+    /// What the current object has had of a name and its value.
+    struct Pair {
+        var name: SecretName?
+        var value: TextField?
+    }
+
+    /// The words that follow an option in a sentence, as in "give --password and --username".
+    private static let prose: Set = [
+        "a", "an", "and", "are", "as", "but", "can", "for", "from", "has", "if", "in", "instead", "is", "must", "needs",
+        "not", "of", "on", "or", "that", "the", "to", "too", "was", "when", "with",
+    ]
+
+    /// Takes the argument of an option that is named like a secret, in a command line or in a list of arguments.
+    mutating func takeArgument(of option: Range<Int>) -> Int? {
+        guard !text.has("--no-", at: option.lowerBound),
+            text[text.skipping(from: option.lowerBound, while: isDash)].isLetter
+        else { return nil }
+        var gap = option.upperBound
+        let isInList = text[gap].isQuote && text[gap + 1].isOne(of: ",")
+        if isInList { gap += 2 }
+        let start = text.skipping(from: gap) { isInList ? $0.isBlank : $0.isSpace }
+        guard isInList ? text[start].isQuote : start > gap, let name = SecretName(text[option]), name.isCertain
+        else { return nil }
+        let first = text[start].isQuote ? start + 1 : start
+        guard !text[first].isOne(of: "-$<|&;=\n"),
+            !Self.prose.contains(text.string(start..<text.endOfWord(from: start)))
+        else { return nil }
+        return takeValue(from: start, name, in: isInList ? (start < endOfJSON ? .json : .list) : .option)
+    }
+
+    private func isDash(_ byte: UInt8) -> Bool { byte.isOne(of: "-") }
+
+    /// Notes a field `name`, `key`, `header` or `value`, and takes the value once the name is known to be a secret's.
+    mutating func takePair(with field: TextField) {
+        guard (3...6).contains(field.name.count), text[field.name.lowerBound].isOne(of: "nNkKhHvV") else { return }
+        switch text.string(field.name).lowercased() {
+        case "value": pair.value = field
+        case "name", "key", "header":
+            let start = text.skipping(from: field.end) { $0.isSpace || $0.isQuote }
+            pair.name = SecretName(text[start..<text.endOfName(from: start)]).flatMap { $0.isCertain ? $0 : nil }
+        default: return
+        }
+        guard let name = pair.name, let value = pair.value else { return }
+        pair = Pair()
+        _ = takeValue(from: value.end, name, in: value.start < endOfJSON ? .json : text.setting(of: value))
+    }
+}
