@@ -10,7 +10,7 @@ const LONGEST_ERROR = 8_000;
 class Handlers {
   /** @type {http.Server[]} */
   #servers = [];
-  /** @type {Map<string, { text: string, count: number }>} */
+  /** @type {Map<string, { text: string, count: number, isAssertion: boolean }>} */
   #errorsByPlace = new Map();
   #sweep;
 
@@ -63,7 +63,9 @@ class Handlers {
   #note(error) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
     const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
-    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
+    // Jest's errors have a `matcherResult`. Those of node:assert, Chai and Vitest have this name.
+    const isAssertion = error?.name === "AssertionError" || error?.matcherResult !== undefined;
+    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0, isAssertion });
     this.#errorsByPlace.get(place).count += 1;
   }
 }

@@ -32,7 +32,7 @@ export interface Options {
   now?: Date | string;
   /** By default "frozen". */
   clock?: "frozen" | "ticking" | "real";
-  profile?: "documented" | "server";
+  profile?: "realistic" | "documented" | "server";
   /** Single deviations of the real server, on or off. */
   quirks?: Record<string, boolean>;
   deliveries?: "live" | "simulated";

@@ -31,9 +31,6 @@ package struct Delivery: Sendable, Identifiable {
     package var addresses: WorldAddresses?
     /// Advice to show the user if the receiver responds with 404 or 405.
     package var hintForUnknownPath: String?
-    /// The jobs for which a handler will take it for a repeat, because their two runs before it shared an instant. The
-    /// key is that instant as the body has it.
-    package var repeatedKeys: [(job: Int64, key: String)] = []
     /// The copies that a fault adds.
     package var copies: WebhookCopies?
     /// Whether it is a copy that a fault added.

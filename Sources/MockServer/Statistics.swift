@@ -50,7 +50,6 @@ public final class Statistics: Sendable {
 
     var unlistedHosts: Set<UnlistedHost> { hosts.withLock(\.self) }
 
-    /// Whether a webhook is addressed to the host for the first time.
     func add(_ host: UnlistedHost) { hosts.withLock { _ = $0.insert(host) } }
 
     /// Whether the hint is given for the first time.

@@ -7,7 +7,7 @@ extension TestWorld {
         public var now: Timestamp?
         /// The default is `.frozen`, the only mode in which `advance` works.
         public var clock: ClockMode?
-        /// The default is `.documented`.
+        /// The default is `.realistic`.
         public var profile: Profile?
         /// The quirks that are switched on or off whatever the profile, by their names in
         /// `scheduler0-mock differences`.
@@ -91,6 +91,8 @@ extension TestWorld {
 
     /// Whose behaviour the mock follows where the API documentation and the real server disagree.
     public struct Profile: RawRepresentable, Hashable, Sendable {
+        /// Does what the real server was seen to do, wherever the API documentation is silent.
+        public static let realistic = Profile(rawValue: "realistic")
         /// Follows the API documentation, and reports where the real server would differ.
         public static let documented = Profile(rawValue: "documented")
         /// Imitates the real server's quirks, except for a few that only warn.

@@ -90,10 +90,10 @@ package struct TrustRoots: Sendable {
     static func pemText(at path: String) -> [UInt8] {
         guard let file = fopen(path, "r") else { return [] }
         defer { fclose(file) }
-        return withUnsafeTemporaryAllocation(of: UInt8.self, capacity: pemLimitBytes) { buffer in
-            let count = buffer.baseAddress.map { fread($0, 1, pemLimitBytes, file) } ?? 0
-            return Array(buffer[..<count]).replacing("\u{FEFF}".utf8, with: [])
+        let bytes = [UInt8](unsafeUninitializedCapacity: pemLimitBytes) { buffer, count in
+            count = buffer.baseAddress.map { fread($0, 1, pemLimitBytes, file) } ?? 0
         }
+        return bytes.replacing("\u{FEFF}".utf8, with: [])
     }
 
     private static let pemLimitBytes = 16 << 20

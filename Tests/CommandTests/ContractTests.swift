@@ -83,7 +83,7 @@ struct ContractTests {
         let folder = temporaryPath("reports")
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: folder) }
-        let (server, url) = try await Program.serve()
+        let (server, url) = try await Program.serve("--profile", "documented")
         let formats = ["junit", "json", "html", "text"]
         let reports = formats.flatMap { ["--report", "\($0)=\(folder)/report.\($0)"] }
         let result = try await Program(
@@ -105,13 +105,15 @@ struct ContractTests {
 
     @Test func anInterruptedRunCleansUpAndSaysSo() async throws {
         let (server, url) = try await Program.serve()
-        func state() async throws -> String { try await HTTP.send("GET", "\(url)/__admin/state").body }
-        let before = try await state()
+        func hasSuitesWorld() async throws -> Bool {
+            try await HTTP.send("GET", "\(url)/__admin/worlds").body.contains("contract-suite-")
+        }
         let program = try Program(["contract", "--base-url", url, "--report", "json=-"] + Self.login)
-        while try await state() == before { try await Task.sleep(for: .milliseconds(20)) }
+        while try await !hasSuitesWorld() { try await Task.sleep(for: .milliseconds(20)) }
         program.signal(SIGINT)
         let result = try await program.result()
         #expect(result.exitCode == 130)
+        #expect(try await !hasSuitesWorld())
         #expect(
             result.errorLines == [
                 "scheduler0-mock: interrupted: removing test data (interrupt again to exit immediately)"

@@ -11,7 +11,8 @@ struct DifferenceTests {
         """
 
     @Test(.needs("curl")) func execEndsByListingDifferencesFromTheRealServer() async throws {
-        let result = try await Program.run("exec", "--log-level", "error", "--", "sh", "-c", Self.script)
+        let result = try await Program.run(
+            "exec", "--profile=documented", "--log-level", "error", "--", "sh", "-c", Self.script)
         #expect(
             result.errorLines == [
                 "scheduler0-mock exec: 1 requests served, 0 contract violations",
@@ -23,7 +24,7 @@ struct DifferenceTests {
         let strict = try await Program.run("exec", "--fail-on-differences", "--", "sh", "-c", Self.script)
         #expect(strict.exitCode == 1)
         let real = try await Program.run(
-            "exec", "--fail-on-differences", "--quirk", "unknown-executor-is-zero", "--", "sh", "-c", Self.script)
+            "exec", "--fail-on-differences", "--no-quirk", "unknown-executor-is-zero", "--", "sh", "-c", Self.script)
         #expect(real.exitCode == 0)
     }
 

@@ -16,6 +16,7 @@ struct TestServer {
         apiLevel: APILevel = .v1_0, database: String? = nil, _ change: (inout ServerOptions) -> Void = { _ in }
     ) async throws -> TestServer {
         var world = WorldOptions()
+        world.profile = .documented
         world.apiLevel = apiLevel
         world.backupDirectory = "\(database ?? "/tmp/scheduler0-suite-\(UInt64.random(in: 0...UInt64.max))").backups"
         var options = ServerOptions(world: world, logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })

@@ -30,7 +30,7 @@ import WireJSON
         try test.advance(by: "P29D")
         #expect(count(test)["executionCount"] == 1005)
         try test.advance(by: "P1D")
-        #expect(count(test)["executionCount"] == 1000)
+        #expect(count(test)["nextResetDate"] == "2025-08-15T00:00:00Z")
     }
 
     private func count(_ test: TestWorld) -> JSON { test.call("GET", "/accounts/123/execution-count").data }

@@ -1,6 +1,7 @@
-import MockCore
 import Testing
 import WireJSON
+
+@testable import MockCore
 
 /// Runs each quirk's scenario with the quirk off and on.
 @Suite struct QuirkTests {
@@ -21,6 +22,13 @@ import WireJSON
         #expect(here != there)
         #expect(documented.differences.contains(quirk.name) == quirk.facts.isReported, "\(documented.differences)")
         #expect(!real.differences.contains(quirk.name))
+        // Strict mode fails on the same under every profile.
+        let reproduced = real.world.shared.differences.takeNews().filter(\.difference.isReproduced).map(
+            \.difference.name)
+        // These two differ only when a count or the log is read, which then shows what the real server has.
+        if quirk.treatment == .reproduced, ![.attemptsArePaid, .localJobsLogFirstRun].contains(quirk) {
+            #expect(reproduced.contains(quirk.name) == quirk.facts.isReported)
+        }
         #expect(documented.world.triggeredQuirks == [])
         // The failure report finds these two in the responses.
         if ![.zeroDates, .lastExecutionUnset].contains(quirk) { #expect(real.world.triggeredQuirks == [quirk]) }
@@ -145,7 +153,7 @@ import WireJSON
 
     @Test(
         arguments: [
-            (["profile": "real"], "profile \"real\" is not one of documented, server"),
+            (["profile": "real"], "profile \"real\" is not one of realistic, documented, server"),
             (["quirks": ["cron": true]], "unknown quirk \"cron\""),
             (["quirks": ["zero-dates": 1]], "quirks.zero-dates is not true or false"),
             (["level": "1.2"], "unknown member \"level\""),

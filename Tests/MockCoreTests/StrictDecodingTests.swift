@@ -16,7 +16,7 @@ import WireJSON
             ("PUT /executors/456", ["id": "456"], 422, "strict-job-decoding"),
             ("POST /executors", ["accountId": "123"], 422, "strict-job-decoding"),
             ("POST /accounts", ["dateCreated": ""], 400, "strict-job-decoding"),
-        ] as [(String, JSONObject, Int, String)], Profile.allCases)
+        ] as [(String, JSONObject, Int, String)], [Profile.documented, .server])
     func aFieldIsRefusedOrWarnedOf(
         row: (request: String, fields: JSONObject, status: Int, quirk: String), profile: Profile
     ) throws {

@@ -20,6 +20,7 @@ final class TestWorld {
 
     init(_ change: (inout WorldOptions) -> Void = { _ in }, database: String? = nil) throws {
         var options = WorldOptions()
+        (options.profile, options.apiLevel) = (.documented, .v1_0)
         options.clock = .frozen(wall)
         options.strictContract = true
         options.backupDirectory =

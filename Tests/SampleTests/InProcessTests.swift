@@ -18,7 +18,8 @@ import WireJSON
             // The code under test: here, making a job.
             _ = try await scheduler0.createJobsAndWait([
                 JobCreate(
-                    projectID: 123, timezone: "Europe/Berlin", executorID: 456, spec: "0 9 * * 1-5", createdBy: "me")
+                    projectID: 123, timezone: "Europe/Berlin", executorID: 456, spec: "0 0 9 * * 1-5",
+                    startDate: "2026-01-01T09:00:00+01:00", createdBy: "me")
             ])
             let week = try await world.advance(by: .days(7))
 

@@ -13,7 +13,7 @@ import Testing
     private func withServer(_ body: (String) async throws -> Void) async throws {
         var options = ServerOptions(
             world: WorldOptions(), logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
-        options.port = 0
+        (options.port, options.world.profile) = (0, .documented)
         let server = try await MockServer.start(options)
         do { try await body(server.baseURL) } catch {
             try await server.stop()

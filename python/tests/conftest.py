@@ -17,6 +17,9 @@ def clean(monkeypatch):
     for name in list(os.environ):
         if name.startswith("SCHEDULER0_") or name == "PYTEST_ADDOPTS":
             monkeypatch.delenv(name)
+    # These tests are of the documented behaviour, and make mistakes on purpose.
+    monkeypatch.setenv("SCHEDULER0_MOCK_PROFILE", "documented")
+    monkeypatch.setenv("SCHEDULER0_MOCK_STRICT", "0")
 
 
 @pytest.fixture(autouse=True)

@@ -63,7 +63,7 @@ def test_by_default_nothing_is_spent_called_or_changed(file):
         calibrate(front.url, file, *OPERATOR, "--account-id", "123")
         assert state() == before
         assert json.loads(Request("GET", "/__admin/deliveries", {}).send(url).body)["deliveries"] == []
-    assert all(request.target.startswith("/api/v1/") for request in front.requests)
+    assert all(each.target.startswith(("/api/v1/", "/__admin/health")) for each in front.requests)
     # A request for send times is a calculation, which stores and costs nothing.
     paths = {request.path for request in front.requests if request.method != "GET"} - {"/ai/suggestions/time"}
     written = {path.split("/")[1] for path in paths}

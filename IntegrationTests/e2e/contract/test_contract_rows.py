@@ -51,7 +51,7 @@ def test_a_wrong_id_is_one_finding_and_costs_no_row(cluster, command, kind, wron
 
     before = users_data(cluster)
     with gateway(respond) as front:
-        result = run(*command, "--base-url", front.url, *(OPERATOR if kind == "account" else USER))
+        result = run(*command, "--test-cluster", "--base-url", front.url, *(OPERATOR if kind == "account" else USER))
     assert users_data(cluster) == before
     source = "a task's IDs do not lead to its jobs: its output" if kind == "job" else "the server"
     if command == ["calibrate"]:
@@ -70,7 +70,7 @@ def test_no_write_names_a_row_of_the_user_or_spends_an_execution(cluster):
     call(cluster, "PUT", "ai/settings", {"bedrock_region": "mine"})
     before = users_data(cluster)
     with gateway(respond) as front:
-        result = run("contract", "--base-url", front.url, *USER, "--except", "wire-limits")
+        result = run("contract", "--base-url", front.url, *USER, "--test-cluster", "--except", "wire-limits")
     assert users_data(cluster) == before
     assert "not checked: whether jobs run (uses executions of your account" in result.stdout.splitlines()[-1]
     writes = [f"{each.method} {each.path} {each.body}" for each in front.requests if each.method not in ("GET", "HEAD")]
@@ -106,7 +106,7 @@ def test_calibrate_cleans_up_with_a_key_that_cannot_read(cluster):
     key = call(cluster, "POST", "credentials", {"createdBy": "me", "scopes": ["write"]})
     before = users_data(cluster)
     login = ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", 2]
-    assert run("calibrate", "--base-url", cluster, *login).returncode == 0
+    assert run("calibrate", "--test-cluster", "--base-url", cluster, *login).returncode == 0
     assert users_data(cluster) == before
 
 

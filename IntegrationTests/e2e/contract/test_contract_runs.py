@@ -88,8 +88,8 @@ def test_a_frozen_clock_is_a_reason_to_skip_and_is_not_moved():
         before = Request("GET", "/__admin/clock", {}).send(url).body
         result = run("contract", "--base-url", url, *OPERATOR, "--only", "health,runs,webhooks")
         assert Request("GET", "/__admin/clock", {}).send(url).body == before
-    assert result.returncode == 0 and "needs --webhook-listen" in result.stdout
-    assert result.stdout.endswith("not checked: whether jobs run (the server's clock stands still)\n")
+    assert result.returncode == 2 and "needs --webhook-listen" in result.stdout
+    assert result.stdout.endswith("no job was created (the server's clock stands still)\n")
 
 
 def test_a_busy_port_is_an_error_before_any_request():

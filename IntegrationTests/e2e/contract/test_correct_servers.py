@@ -171,7 +171,8 @@ def test_a_second_run_ends_before_it_disturbs_the_first(check, login, command, i
     result, requests = second
     assert (first.returncode, result.returncode) == (0, 2), first.stdout
     assert "overlap" in result.stderr and ("was killed" in result.stderr) == is_elsewhere
-    assert [r.path for r in requests if r.method != "GET"] == []
+    # A key's scopes are probed with an unused ID.
+    assert [r.path for r in requests if r.method != "GET" and "999999999" not in r.path] == []
 
 
 @pytest.mark.parametrize("age, code", [(60, 2), (3_700, 0)])

@@ -78,7 +78,7 @@ def test_contract_passes_proxy_mtls_and_token(cli, gateway, tmp_path, proxy_uses
 def test_plain_http_uses_the_absolute_form(cli, scheduler0_mock):
     with receiver(forward_to(scheduler0_mock.url)) as proxy:
         variables = environment(http_proxy=proxy.url, SCHEDULER0_MOCK_HEADER=f"X-Other: 1\nX-Gate: {TOKEN}")
-        result = cli(*CONTRACT, "--base-url", "http://staging.test", env=variables)
+        result = cli(*CONTRACT, "--test-cluster", "--base-url", "http://staging.test", env=variables)
     assert result.returncode == 0, result.stdout + result.stderr
     assert "http://staging.test/api/v1/healthcheck" in dict(proxy.seen)
 

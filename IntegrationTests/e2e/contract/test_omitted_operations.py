@@ -257,7 +257,8 @@ def test_large_data_is_a_finding_only_without_its_feature(contract, tmp_path, lo
     seed = tmp_path / "seed.yaml"
     seed.write_text(f"extends: quickstart\naccounts: [{{id: 123, features: {[2] * has_feature}}}]")
     result = contract(
-        our_document(), "--only", "job-rules", routes=["POST /jobs"], handler=handler, login=login, seed_file=seed)
+        our_document(), "--test-cluster", "--only", "job-rules", routes=["POST /jobs"], handler=handler, login=login,
+        seed_file=seed)
     outcome = outcomes(result)["a job with 3073 bytes of data is refused"]
     assert (result.code, outcome) == ((0, "skipped") if has_feature else (1, "failed")), result.text
     assert not reason or reason in result.text

@@ -62,8 +62,11 @@ def test_no_document_makes_the_suite_do_harm(contract, seed):
             return envelope(404, "no such account")
         return correct_write(request, url)
 
-    result = contract(rewritten(document, random), *scenarios, routes=routes, handler=handler, login=LOGINS[seed % 5])
-    assert result.code == 0 and result.report["counts"]["passed"] > 200, result.text
+    result = contract(
+        rewritten(document, random), "--test-cluster", *scenarios, routes=routes, handler=handler, login=LOGINS[seed % 5])
+    # No job can be created in the System account.
+    assert result.code == (2 if LOGINS[seed % 5] == "operator in 1" else 0), result.text
+    assert result.report["counts"]["passed"] > 200, result.text
     has_own_accounts = LOGINS[seed % 5] == "operator"
     assert bool(result.sent) == has_own_accounts
     for each in result.sent:
@@ -84,7 +87,8 @@ def test_no_document_hides_a_lost_core_route_or_a_missing_access_check(contract,
     for method, path in map(str.split, [lost, opened]):
         del document["paths"][path][method.lower()]
     result = contract(
-        rewritten(document, random), "--only", "authentication,scopes", routes=[lost, opened], login=LOGINS[seed % 5],
+        rewritten(document, random), "--test-cluster", "--only", "authentication,scopes", routes=[lost, opened],
+        login=LOGINS[seed % 5],
         handler=lambda request, _: UNROUTED if is_for(lost, request) else envelope(400, "invalid request"))
     assert result.code == 1 and re.search(r"^1\. BREACH no route for 1 ", result.text, re.M), result.text
     logins = [each["outcome"] for each in result.report["checks"] if each["name"].endswith("needs a credential")]

@@ -28,7 +28,7 @@ def call(url, method, path, body=None, account=123):
 
 def green_run(respond, *options):
     with gateway(respond) as front:
-        result = run("contract", "--base-url", front.url, *SERVER, *options, "--report", "json=-")
+        result = run("contract", "--base-url", front.url, *SERVER, "--test-cluster", *options, "--report", "json=-")
     report = json.loads(result.stdout)
     assert (result.returncode, [f["sentence"] for f in report["findings"] if f["severity"] == "breach"]) == (0, [])
     return report, front.requests

@@ -145,7 +145,7 @@ def test_schedules_do_not_put_the_rows_ahead(cluster):
 
 def test_a_plain_key_is_told_what_may_have_ended_the_node(cluster):
     node = RestartedNode(node_2026(cluster), lead=2)
-    result, _ = through(node, "contract", *plain_key(cluster), *SERVER, "--only", "jobs")
+    result, _ = through(node, "contract", *plain_key(cluster), *SERVER, "--test-cluster", "--only", "jobs")
     assert node.has_crashed and re.search("RED: .*a possible cause: a node that has been restarted", result.stdout)
 
 

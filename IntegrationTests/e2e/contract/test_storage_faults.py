@@ -113,7 +113,7 @@ def test_the_verdict_of_a_run_in_the_system_account_says_that_nothing_was_create
     result = contract(
         our_document(), "--profile", "server", "--except", "wire-limits", login="operator in 1", profile="server")
     verdict = result.text.splitlines()[-1]
-    assert result.code == 0 and "no project or job was created" in verdict
+    assert result.code == 2 and "no job was created" in verdict
     assert "give another --account-id" in verdict and "--run-jobs" not in verdict
 
 
@@ -126,7 +126,7 @@ def test_another_finding_does_not_turn_a_missing_scope_into_a_breach():
     with mock(no_admin=True) as url, gateway(respond) as front:
         key = post(url, "credentials", {"createdBy": "user", "scopes": ["write"]}).data
         login = ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", "123"]
-        result = run("contract", "--base-url", front.url, *login, "--only", "batches")
+        result = run("contract", "--base-url", front.url, *login, "--test-cluster", "--only", "batches")
     assert result.stdout.count("BREACH") == 1 and "Location" in result.stdout
 
 

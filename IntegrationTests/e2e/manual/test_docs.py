@@ -10,6 +10,8 @@ from support.checkout import ROOT
 
 from scheduler0_mock import Server
 
+pytestmark = pytest.mark.usefixtures("no_options")
+
 
 def blocks(page, language):
     found = re.findall(rf"^```{language}\n(.*?)^```", (ROOT / page).read_text(), re.MULTILINE | re.DOTALL)
@@ -57,10 +59,10 @@ def test_the_curl_sample_of_the_readme_causes_no_warning():
         assert [request.violations for request in world.requests()] == [[]]
 
 
-def test_the_readme_shows_the_warning_that_its_test_gets_without_a_start_date(pytester):
-    pytester.makepyfile(re.sub(r', start_date=".*?"', "", blocks("README.md", "python")[0]))
+def test_the_readme_shows_how_its_test_fails_with_five_cron_fields(pytester):
+    pytester.makepyfile(blocks("README.md", "python")[0].replace('"0 0 16 * * *"', '"0 16 * * *"'))
     result = pytester.runpytest_subprocess()
-    assert (result.ret, blocks("README.md", "text")[0] in result.stdout.str()) == (0, True)
+    assert result.ret == 1 and blocks("README.md", "text")[0] in result.stdout.str()
 
 
 @pytest.mark.parametrize("language", ["js", "go"])

@@ -7,6 +7,8 @@ import pytest
 from support.checkout import ROOT
 from support.client_packages import run
 
+pytestmark = pytest.mark.usefixtures("no_options")
+
 #: An instruction that names a file, or a block of code.
 PARTS = re.compile(r"(Save this as|Add this to|Change) `([\w.]+)`|^```(\w*)\n(.*?)^```", re.MULTILINE | re.DOTALL)
 
@@ -25,7 +27,7 @@ def check(folder, command, expected):
     assert code == ("failed" in expected[-1]), output
 
 
-@pytest.mark.parametrize("page, commands", [("tutorial", 10), ("python", 2)])
+@pytest.mark.parametrize("page, commands", [("tutorial", 8), ("python", 2)])
 def test_each_step_prints_what_the_page_shows(tmp_path, page, commands):
     verb = file = None
     for new_verb, name, language, text in PARTS.findall((ROOT / f"docs/{page}.md").read_text()):

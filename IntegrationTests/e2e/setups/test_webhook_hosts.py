@@ -160,7 +160,7 @@ def test_own_server(end):
     ([], ["test_own.py"]), ([], []), ([], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"]),
     (["scheduler0-mock", "exec", "--"], ["test_own.py"]),
 ], ids=["alone", "beside the fixture", "with a list", "under exec"])
-def test_the_host_of_a_tests_own_server_is_named_once(project, prefix, arguments):
+def test_the_host_of_a_tests_own_server_is_named_once(no_options, project, prefix, arguments):
     project.makepyfile(test_own=OWN_SERVER, shared=TEST)
     result = project.run(*prefix, sys.executable, "-m", "pytest", *arguments)
     output = result.stdout.str() + result.stderr.str()

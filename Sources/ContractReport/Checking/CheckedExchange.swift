@@ -57,6 +57,7 @@ package struct CheckedExchange: Sendable {
         for ignored in input.ignored {
             var finding = Finding(.ignored, cause: ignored.cause, message: ignored.message, source: source)
             (finding.operationID, finding.exchange) = (operation?.id, exchange)
+            if ignored.suggestion != nil { finding.standing = .grave }
             findings.append(finding)
         }
         return findings

@@ -11,7 +11,7 @@ package struct Finding: Sendable, Hashable {
         case warning
         /// A finding that the user has accepted, for example in a baseline.
         case accepted
-        /// A contract violation that is a known deviation of the real server.
+        /// A contract violation that is a known deviation of the real server, or a quirk that the mock has reproduced.
         case deviation = "habit"
     }
 
@@ -32,7 +32,19 @@ package struct Finding: Sendable, Hashable {
         }
     }
 
+    /// What a finding of a test run means with no option.
+    package enum Standing: Sendable, Comparable {
+        /// It is a warning, also in strict mode.
+        case ofSeed
+        case usual
+        /// It fails the test.
+        case grave
+    }
+
     package var severity: Severity
+    package var standing = Standing.usual
+    /// Whether it belongs to a test, whose package decides if it fails.
+    package var isInTest = false
     package internal(set) var kind = Kind.response
     var summary: Summary?
     /// ``Check/fullName`` of the check it belongs to.
@@ -122,6 +134,7 @@ package struct Finding: Sendable, Hashable {
         if occurrences.count < occurrenceLimit || !other.operationIDs.allSatisfy(operationIDs.contains) {
             occurrences += other.kept().occurrences
         }
+        if other.standing > standing { (standing, summary, source) = (other.standing, other.summary, other.source) }
         count += other.count
         seriousness = min(seriousness, other.seriousness)
         causes.formUnion(other.causes)

@@ -1,5 +1,8 @@
-/// A mistake that a test does not notice, and that fails in production. It is a warning, also in strict mode.
+/// A mistake that a test does not notice, and that fails in production. Most are warnings, also in strict mode.
 package enum Hazard: String, CaseIterable, Sendable {
+    case handlerAssertion = "handler-assertion"
+    /// Its findings have the kind `ignored`.
+    case ignoredInput = "ignored-input"
     case oldPath = "old-path"
     case lostWrite = "lost-write"
     case missingHandler = "missing-handler"
@@ -11,7 +14,9 @@ package enum Hazard: String, CaseIterable, Sendable {
 
     /// - Parameter subject: Findings about the same subject are grouped.
     package func finding(about subject: String, _ message: String, advice: String) -> Finding {
-        Finding(.hazard, cause: "\(rawValue) \(subject)", message: message, advice: advice)
+        var finding = Finding(.hazard, cause: "\(rawValue) \(subject)", message: message, advice: advice)
+        if self == .missingHandler || self == .handlerAssertion { finding.standing = .grave }
+        return finding
     }
 }
 
@@ -22,7 +27,8 @@ extension Finding.Kind {
         case .difference: cause
         case .hazard: String(cause.prefix { $0 != " " })
         case .route: Hazard.unknownRoute.rawValue
-        case .response, .request, .ignored, .sweep: nil
+        case .ignored: Hazard.ignoredInput.rawValue
+        case .response, .request, .sweep: nil
         }
     }
 }

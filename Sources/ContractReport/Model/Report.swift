@@ -56,6 +56,8 @@ package struct Report: Sendable {
     private(set) var strictFailures: [StrictFailure] = []
     /// The kinds that fail the run only because of strict mode, and so not in a test that switches it off.
     package var strictOnlyKinds: Set<Finding.Kind> = []
+    /// Whether a grave finding outside any test fails the run, as under `exec`.
+    package var failsOnGraveFindings = false
     package var unlistedHosts = UnlistedHosts()
     /// What a sweep has tried.
     package var sweepRows: [SweepRow] = []
@@ -166,8 +168,7 @@ package struct Report: Sendable {
     private mutating func judged(_ finding: Finding, in check: Check? = nil) -> Finding {
         var finding = operationNames.applied(to: finding).settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
-        let chosen = finding.neverFails ? nil : severities[finding.kind]
-        finding.severity = isAccepted ? .accepted : chosen ?? finding.severity
+        finding.severity = isAccepted ? .accepted : chosenSeverity(of: finding)
         guard finding.severity == .violation || finding.isAboutWording else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation
@@ -176,6 +177,15 @@ package struct Report: Sendable {
             finding.severity = .accepted
         }
         return finding
+    }
+
+    private func chosenSeverity(of finding: Finding) -> Finding.Severity {
+        if finding.neverFails { return finding.severity }
+        if failsOnGraveFindings, finding.standing == .grave, !finding.isInTest { return .violation }
+        if strictOnlyKinds.contains(finding.kind), finding.isInTest || finding.standing == .ofSeed {
+            return finding.severity == .deviation ? .deviation : .warning
+        }
+        return severities[finding.kind] ?? finding.severity
     }
 
     /// Whether a known deviation or the baseline would keep this finding of a check from failing the run.
@@ -207,9 +217,12 @@ package struct Report: Sendable {
     /// Call this at the end of a test run. If the test runner failed, the findings that failed tests in strict mode
     /// become violations. A runner that passed has expected or retried those failures, and the report must agree.
     package mutating func countStrictFailures() {
-        guard counts.failed > 0 else { return }
-        for (index, finding) in findings.enumerated() where finding.severity == .warning {
-            guard let failure = strictFailures.first(where: { $0.isAbout(finding) }) else { continue }
+        if counts.failed > 0 { fail(on: strictFailures) }
+    }
+
+    package mutating func fail(on failures: [StrictFailure]) {
+        for (index, finding) in findings.enumerated() where [.warning, .deviation].contains(finding.severity) {
+            guard let failure = failures.first(where: { $0.isAbout(finding) }) else { continue }
             findings[index].severity = .violation
             // The same cause may have come first in a test that is not strict.
             findings[index].source = failure.source ?? finding.source

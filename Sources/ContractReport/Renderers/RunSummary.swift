@@ -33,13 +33,13 @@ package struct RunSummary: Sendable {
     private func section(_ title: String, _ kinds: [Finding.Kind], _ isListed: (Finding) -> Bool = { _ in true })
         -> [String]
     {
-        let findings = report.findings.filter { kinds.contains($0.kind) && isListed($0) }
+        let findings = report.findings.filter { kinds.contains($0.kind) && $0.severity != .deviation && isListed($0) }
         guard !findings.isEmpty else { return [] }
         var lines = [title]
         for finding in findings.prefix(Self.limitPerSection) {
             let text = FindingText(finding)
             let count = "\(finding.count)\(finding.severity == .accepted ? ", accepted" : "")"
-            if finding.kind != .route, let name = finding.name {
+            if ![.route, .ignored].contains(finding.kind), let name = finding.name {
                 lines.append("  \(PlainText.oneLine(name)) (\(count)): \(text.sentence)")
             } else {
                 let place = finding.operationIDs.isEmpty ? text.title : finding.operationIDs.joined(separator: ", ")

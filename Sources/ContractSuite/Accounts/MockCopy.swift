@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0Client
 import Synchronization
 import WireJSON
@@ -59,7 +60,11 @@ extension Session {
     func admit(_ client: Scheduler0) async {
         let proof = MockProof(client: client, recorder: recorder, timeout: options.timeout)
         guard await proof.holds() else { return }
-        recorder.state.withLock { $0.permissions.isMock = true }
+        let quirks = options.takesMocksQuirks ? await proof.quirks() : []
+        recorder.state.withLock { state in
+            (state.permissions.isMock, state.mocksQuirks) = (true, quirks)
+            state.report.knownDeviations = ExpectedQuirks(options, ofMock: quirks).deviations
+        }
         // With `--may-harm` the user has said that the world itself can be thrown away.
         guard !options.mayHarm else { return }
         // The second proof shows that the header reaches the mock.

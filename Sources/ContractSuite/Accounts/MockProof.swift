@@ -24,6 +24,11 @@ struct MockProof {
         return true
     }
 
+    /// The quirks that the mock has on.
+    func quirks() async -> Set<String> {
+        Set(await control("differences")?["quirks"]?.arrayValue?.compactMap(\.stringValue) ?? [])
+    }
+
     private func isServedByTheMock(_ method: String, _ path: String) async -> Bool {
         let query = "contractRun=\(recorder.runMark)"
         let caller: RawCaller = method == "GET" ? .client(client) : .nobody

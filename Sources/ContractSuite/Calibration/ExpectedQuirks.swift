@@ -8,8 +8,8 @@ struct ExpectedQuirks {
     private let expected: [Probe]
     private var calibration = Calibration()
 
-    init(_ options: SuiteOptions) {
-        expected = Probe.all.filter { options.expects(quirk: $0.quirk) }
+    init(_ options: SuiteOptions, ofMock quirks: Set<String> = []) {
+        expected = Probe.all.filter { options.expects(quirk: $0.quirk) || quirks.contains($0.quirk) }
     }
 
     var deviations: [KnownDeviation] {

@@ -33,6 +33,12 @@ struct TestContext: Sendable {
     /// Whether the suite may use executions of the home account's quota.
     var maySpendExecutions: Bool { callers.ownsHome || permissions.allow(.usersExecutions) }
 
+    func requireExecutions() throws {
+        if !callers.ownsHome, let reason = permissions.objection(to: .usersExecutions) {
+            throw skipped(because: reason)
+        }
+    }
+
     // MARK: - Checks
 
     /// Runs one check, which fails if `body` throws or any of its responses violates the OpenAPI document.

@@ -73,6 +73,7 @@ final class Recorder: Transport {
         var fieldsReadBack: Set<String> = []
         /// The world of the mock to which the run's requests go.
         var mockCopy: MockCopy?
+        var mocksQuirks: Set<String> = []
         /// Whether the server refuses webhook URLs on loopback, or nil if the run has had no reason to find out.
         var refusesLoopback: Bool?
         var guarded = RowGuard.Memory()

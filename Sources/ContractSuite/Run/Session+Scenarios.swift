@@ -6,7 +6,7 @@ import WireJSON
 extension Session {
     /// Runs the scenarios, the clean-up and the scenarios' finales, and returns whether it has reached the end.
     func run(_ scenarios: [Scenario], _ callers: Callers) async throws(CouldNotRun) -> Bool {
-        var quirks = ExpectedQuirks(options)
+        var quirks = ExpectedQuirks(options, ofMock: recorder.state.withLock { $0.mocksQuirks })
         defer { recorder.change { [quirks] in $0.notes += quirks.notes(on: $0) } }
         // The probes wait for tasks and the log, so a cache must be known before them.
         let probedBefore = scenarios.firstIndex { $0.name != FreshnessScenario.scenario.name }

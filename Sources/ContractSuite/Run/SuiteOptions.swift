@@ -28,6 +28,8 @@ package struct SuiteOptions: Sendable {
     package var baseline: Baseline?
     /// With `server`, the real server's known deviations are listed but do not fail the run.
     package var profile = Profile.documented
+    /// Whether to expect the quirks that a server has on, if it is proven to be the mock.
+    package var takesMocksQuirks = false
     /// Whether the run may spend executions in the user's account.
     package var runsJobs = false
     /// Whether the cluster is for testing, and nobody needs it meanwhile. ``Permissions`` says what that allows.

@@ -19,7 +19,7 @@ struct Timeline: Sendable {
 
     /// Returns a context for the account in which jobs may run. It skips the current check if there is none.
     static func context(_ test: TestContext, executions: Int64) async throws -> TestContext {
-        guard test.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+        try test.requireExecutions()
         try test.requireTasks()
         guard let admin = test.callers.admin else { return test }
         guard let accounts = test.callers.accounts else {

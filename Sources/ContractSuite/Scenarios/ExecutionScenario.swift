@@ -204,7 +204,7 @@ enum ExecutionScenario {
                 try test.expectEqual(result.points.count, 12 * 60 + 1, "points:")
             }
             try await test.check("analytics count the reported runs", "getExecutionAnalytics") {
-                guard test.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+                try test.requireExecutions()
                 let failed = result.points.reduce(0) { $0 + $1.failed }
                 let success = result.points.reduce(0) { $0 + $1.success }
                 try test.expect(failed > 0 && success > 0, "successes and failures counted", found: (success, failed))

@@ -173,7 +173,7 @@ enum LocalExecutorScenario {
         try await test.check(
             "a pull still returns recurring jobs after a success and a failure", "pullLocalExecutorJobs"
         ) {
-            guard test.maySpendExecutions else { throw test.skipped(because: SkipReason.spendsExecutions) }
+            try test.requireExecutions()
             guard let pulledBefore else { throw test.skipped(because: SkipReason.notAccepted) }
             let lost = try await pulledBefore.subtracting(activeJobs(client))
             try test.expect(

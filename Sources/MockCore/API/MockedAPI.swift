@@ -73,8 +73,8 @@ protocol MockedAPI: AnyObject {
     func deleteJob(_ job: Int64, _ db: Database) throws
     /// The next runs of a job, or the reason why it has none.
     func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant])
-    /// Throws if the control API may not run the job. Returns a hint about the webhook of that run, if it needs one.
-    func checkManualRun(of job: Int64, _ db: Database) throws -> String?
+    /// Throws if the control API may not run the job.
+    func checkManualRun(of job: Int64, _ db: Database) throws
     /// Why the run that just ended failed without a webhook.
     func failureReason(of job: Int64, _ db: Database) throws -> String
     /// The finished runs of every job between two instants, inclusive.

@@ -43,13 +43,12 @@ package enum JobControl {
         let (api, job) = try request.job()
         let source = api.jobSource
         let generation = engine.generation
-        let hint = try request.access { db in try api.checkManualRun(of: job, db) }
+        try request.access { db in try api.checkManualRun(of: job, db) }
         @Sendable func response(_ succeeded: Bool, _ reason: String, _ deliveries: [JSON]) -> HTTPResponse {
-            var result: JSONObject = [
+            let result: JSONObject = [
                 "jobId": id, "at": .string(at.rfc3339()), "state": succeeded ? "success" : "failed",
                 "reason": succeeded ? .null : .string(reason), "deliveries": .array(deliveries),
             ]
-            if let hint, !deliveries.isEmpty { result["hint"] = .string(hint) }
             return ControlResponse.json(.object(result))
         }
         switch try engine.runSingle(job, of: source) {

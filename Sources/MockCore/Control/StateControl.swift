@@ -3,7 +3,10 @@ import WireJSON
 /// Handles the operations on a whole world, such as `/reset` and `/state`.
 package enum StateControl {
     package static func listDifferences(_ request: ControlRequest) -> HTTPResponse {
-        ControlResponse.json(request.world.shared.differences.json)
+        let shared = request.world.shared
+        var body = shared.differences.json.objectValue ?? [:]
+        if !shared.quirks.isEmpty { body["quirks"] = .array(shared.quirks.map(\.name).sorted().map(JSON.string)) }
+        return ControlResponse.json(.object(body))
     }
 
     package static func unmuteJobs(_ request: ControlRequest) throws -> HTTPResponse {

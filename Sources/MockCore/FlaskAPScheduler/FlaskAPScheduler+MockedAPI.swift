@@ -94,7 +94,7 @@ extension FlaskAPScheduler: MockedAPI {
     }
 
     /// Any job may be run.
-    func checkManualRun(of job: Int64, _ db: Database) -> String? { nil }
+    func checkManualRun(of job: Int64, _ db: Database) {}
 
     func failureReason(of job: Int64, _ db: Database) throws -> String {
         try FlaskJob.find(number: job, db).flatMap { behaviours[$0.function]?.failure } ?? "its function failed"

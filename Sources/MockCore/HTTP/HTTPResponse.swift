@@ -74,6 +74,8 @@ package struct Notes: Sendable {
     package internal(set) var rejectsJob = false
     /// The request's prompt, if the mock has answered it although the real server's classifier may refuse it.
     package internal(set) var riskyPrompt: String?
+    /// The quirks that are on and have shaped the response.
+    package internal(set) var quirks: [Quirk] = []
     /// The IDs of the jobs that have already been created when `POST /jobs` responds.
     var createdJobs: [Int64] = []
 

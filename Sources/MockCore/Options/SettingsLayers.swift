@@ -18,6 +18,7 @@ package struct SettingsLayers: Sendable {
         if CallStack.isLow { return CallStack.extended { resolve(layers) } }
         var all = JSONObject()
         for layer in layers {
+            if layer["apiLevel"]?.stringValue != nil { all["apiLevelIsAssumed"] = .none }
             for (name, value) in layer.objectValue ?? [:] where !value.isNull {
                 all[name] = name == "quirks" ? resolve([all[name] ?? [:], value]) : value
             }

@@ -38,8 +38,11 @@ public struct WorldOptions: Sendable {
         case simulated
     }
 
-    public var apiLevel = APILevel.v1_0
-    public var profile = Profile.documented
+    public var apiLevel = APILevel.v1_0 { didSet { assumesLevel = false } }
+    /// Whether nobody has chosen the level. It then decides only the form of responses, and all else has level 1.2,
+    /// except that a credential needs no scopes.
+    package var assumesLevel = true
+    public var profile = Profile.realistic
     /// Quirks that are switched on or off by name, overriding the profile.
     public var quirks: [String: Bool] = [:]
     public var operatorUsername = "username"
@@ -90,6 +93,9 @@ public struct WorldOptions: Sendable {
 }
 
 extension WorldOptions {
+    /// Whether an assumed level 1.0 counts as 1.2 under `/ai`, which only clients of that level call.
+    var assumesNewAI: Bool { profile != .documented }
+
     /// The settings in effect, wherever they came from.
     var settingsJSON: JSON {
         let quirks = self.quirks.sorted { $0.key < $1.key }.map { (key: $0.key, value: JSON.bool($0.value)) }
@@ -97,6 +103,7 @@ extension WorldOptions {
             "apiLevel": .string(apiLevel.rawValue), "profile": .string(profile.rawValue),
             "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
         ]
+        if assumesLevel, assumesNewAI || apiLevel == .v1_2 { settings["apiLevelIsAssumed"] = true }
         if let executionQuota { settings["executionQuota"] = executionQuota.json }
         if let webhookTimeout { settings["webhookTimeout"] = .string(webhookTimeout.text) }
         if let leaseTTLSetting { settings["leaseTtl"] = .string(leaseTTLSetting.iso8601) }
@@ -111,7 +118,10 @@ extension WorldOptions {
     /// Documented: product decisions, section 5.
     func changed(by settings: ControlValues) throws(ControlError) -> WorldOptions {
         var options = self
-        options.apiLevel = settings.text("apiLevel").flatMap(APILevel.init(rawValue:)) ?? apiLevel
+        if let level = settings.text("apiLevel").flatMap(APILevel.init(rawValue:)) {
+            options.apiLevel = level
+            options.assumesLevel = settings.json["apiLevelIsAssumed"] == true
+        }
         options.profile = settings.text("profile").flatMap(Profile.init(rawValue:)) ?? profile
         options.deliveries = settings.text("deliveries").flatMap(Deliveries.init(rawValue:)) ?? deliveries
         options.executionQuota = settings.json["executionQuota"].flatMap(ExecutionQuota.init) ?? executionQuota
@@ -156,6 +166,8 @@ extension WorldOptions {
 
 /// Selects which behaviour the mock follows where the API documentation and the real server disagree.
 public enum Profile: String, CaseIterable, Sendable {
+    /// The mock does what the real server was seen to do, wherever the source documents are silent.
+    case realistic
     /// The mock follows the README of the Python SDK 1.0.0.
     case documented
     /// The mock follows the real server, with all quirks on.

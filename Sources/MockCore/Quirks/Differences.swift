@@ -1,24 +1,5 @@
 import WireJSON
 
-/// A case in which the real server would have handled a request or a run differently.
-package struct Difference: Hashable, Sendable {
-    /// The name in the list of differences, such as `cron-seconds-first`.
-    package let name: String
-    /// A JSON pointer to the cause in the request. It is empty if the cause is the whole request.
-    package let pointer: String
-    /// What the real server would have done.
-    package let sentence: String
-    /// How to write the request so that the mock and the real server behave alike.
-    package let instead: String
-
-    /// The name of the only difference that is not a quirk: a route of level 1.2 was called at level 1.0.
-    static let apiLevel = "api-level"
-    package static let names = Quirk.allCases.map(\.name) + [apiLevel]
-
-    /// Differences of one name are counted together only if their advice is the same, so that no advice is hidden.
-    package func isCounted(with other: Difference) -> Bool { name == other.name && instead == other.instead }
-}
-
 /// Collects and counts a world's differences. A rule notes a possible one, and this class decides whether to report it.
 package final class Differences {
     /// Decides from the mock's final status whether a noted difference is reported.
@@ -32,9 +13,9 @@ package final class Differences {
 
         var isStatus: Bool { if case .status = self { true } else { false } }
 
-        func holds(_ status: Int) -> Bool {
+        func holds(_ status: Int, isReproduced: Bool = false) -> Bool {
             switch self {
-            case .status(let other): status != other
+            case .status(let other): isReproduced ? (status < 400) == (other < 400) : status != other
             case .taken: status < 400
             case .always: true
             }
@@ -49,10 +30,11 @@ package final class Differences {
         var request: Int64?
     }
 
-    package var entries: [Entry] { counted.filter { $0.count > 0 } }
+    /// The differences between the mock and the real server, so without those that the mock has reproduced.
+    package var entries: [Entry] { counted.filter { $0.count > 0 && !$0.difference.isReproduced } }
     /// All entries, including those whose count was withdrawn to zero.
     private var counted: [Entry] = [] { didSet { hasNews = true } }
-    private var indexOutsideRequests: [String: Int] = [:]
+    private var indexOutsideRequests: [Difference.Standing: [String: Int]] = [:]
     private var hasNews = false
     /// `counted` at the last call of `takeNews`.
     private var known: [Entry] = []
@@ -67,7 +49,12 @@ package final class Differences {
     var switches: [String: Bool] = [:]
 
     /// The quirks that are on and have changed a response or a run, in the order in which they were first triggered.
-    private(set) var triggeredQuirks: [Quirk] = []
+    var triggeredQuirks: [Quirk] = []
+    var quirksOfRequest: [Quirk] = []
+    /// Whether API level 1.0 was chosen, whose documentation shows requests that the real server refuses.
+    var isAtFirstLevel = false
+    /// See ``excusing(as:_:)``.
+    var mildest: Difference.Standing?
 
     init() {}
 
@@ -76,17 +63,26 @@ package final class Differences {
     /// Notes a difference.
     /// Outside a request only the first of each name is built, because a million runs may repeat it. It has the
     /// quirk's usual advice there.
-    func note(_ name: String, _ condition: Condition, _ difference: () -> Difference) {
+    func note(
+        _ name: String, _ condition: Condition, _ standing: Difference.Standing = .usual, _ make: () -> Difference
+    ) {
         guard switches[name] != false else { return }
+        func difference() -> Difference {
+            var made = make()
+            made.standing = standing
+            return made
+        }
         if pending != nil {
             pending?.append((difference(), condition))
-        } else if let index = indexOutsideRequests[name] {
+        } else if let index = indexOutsideRequests[standing, default: [:]][name] {
             if counted[index].count == 0 { counted[index] = Entry(difference: difference(), count: 0, request: nil) }
             counted[index].count += 1
         } else {
             let first = difference()
             add([Entry(difference: first, count: 1, request: nil)])
-            indexOutsideRequests[name] = counted.firstIndex { $0.difference.isCounted(with: first) }
+            indexOutsideRequests[standing, default: [:]][name] = counted.firstIndex {
+                $0.difference.isCounted(with: first)
+            }
         }
     }
 
@@ -103,35 +99,34 @@ package final class Differences {
             counted[index].count = 0
             return
         }
-        let old = counted[index].difference
-        counted[index].difference = Difference(
-            name: old.name, pointer: old.pointer, sentence: sentence, instead: old.instead)
+        counted[index].difference.sentence = sentence
     }
 
     /// Runs `body`, and replaces the advice of every difference that it notes with `instead`.
     func advising<Value>(_ instead: String, _ body: () throws -> Value) rethrows -> Value {
         let start = pending?.count ?? 0
         defer {
-            for (index, noted) in (pending ?? []).enumerated().dropFirst(start) {
-                let old = noted.difference
-                pending?[index].difference = Difference(
-                    name: old.name, pointer: old.pointer, sentence: old.sentence, instead: instead)
-            }
+            for index in (pending ?? []).indices.dropFirst(start) { pending?[index].difference.instead = instead }
         }
         return try body()
     }
 
     func predictsStatus(otherThan status: Int) -> Bool {
-        pending?.contains { $0.condition.isStatus && $0.condition.holds(status) } ?? false
+        pending?.contains { !$0.difference.isReproduced && $0.condition.isStatus && $0.condition.holds(status) }
+            ?? false
     }
 
     func dropPredictedStatuses(where isFalse: (Int) -> Bool) {
-        pending?.removeAll { if case .status(let status) = $0.condition { isFalse(status) } else { false } }
+        pending?.removeAll {
+            if case .status(let status) = $0.condition, !$0.difference.isReproduced { isFalse(status) } else { false }
+        }
     }
 
     /// Whether the current request may differ because of this quirk.
     func hasNoted(_ quirk: Quirk) -> Bool {
-        pending?.contains { $0.difference.name == quirk.name && $0.difference.pointer.hasPrefix(scope) } ?? false
+        (pending ?? []).lazy.map(\.difference).contains { [scope] in
+            $0.name == quirk.name && !$0.isReproduced && $0.pointer.hasPrefix(scope)
+        }
     }
 
     /// Runs `body` for one job of a batch, whose JSON pointers begin with `prefix`. `hasNoted` ignores the others.
@@ -141,22 +136,23 @@ package final class Differences {
         return try body()
     }
 
-    func beginRequest() { pending = [] }
+    func beginRequest() { (pending, quirksOfRequest) = ([], []) }
 
     func forgetRequest() { pending = nil }
 
-    /// Counts and returns the request's differences whose condition holds for `status`, each name once.
+    /// Counts the request's differences whose condition holds for `status`. It returns those that were not reproduced,
+    /// each name once.
     func endRequest(status: Int, isCounted: Bool = true) -> [Difference] {
         guard let noted = pending else { return [] }
         pending = nil
         var reported: [Difference] = []
-        for (difference, condition) in noted where condition.holds(status) {
+        for (difference, condition) in noted where condition.holds(status, isReproduced: difference.isReproduced) {
             if reported.contains(where: { $0.isCounted(with: difference) }) { continue }
             reported.append(difference)
         }
         if isCounted { add(reported.map { Entry(difference: $0, count: 1, request: nil) }) }
         var names: Set<String> = []
-        return reported.filter { names.insert($0.name).inserted }
+        return reported.filter { !$0.isReproduced && names.insert($0.name).inserted }
     }
 
     func add(_ others: [Entry]) {
@@ -208,7 +204,10 @@ package final class Differences {
             var row: JSONObject = ["name": .string(entry.difference.name), "count": .int(Int64(entry.count))]
             for (field, text) in example(entry) { row.append(field, text) }
             row.append("first", entry.request.map(JSON.int) ?? .null)
-            let others = entries.filter { $0.difference.name == entry.difference.name }.dropFirst()
+            var advice: Set = [entry.difference.instead]
+            let others = entries.filter {
+                $0.difference.name == entry.difference.name && advice.insert($0.difference.instead).inserted
+            }
             if !others.isEmpty { row.append("otherAdvice", .array(others.map { .object(example($0)) })) }
             return .object(row)
         }
@@ -225,39 +224,5 @@ extension [Differences.Entry] {
             }
             merged[index].count += entry.count
         }
-    }
-}
-
-extension Differences {
-    /// Returns whether the quirk is on. If it is off, this notes a difference. The closure `realBehaviour` describes
-    /// what the real server would do.
-    func isOnElseReport(
-        _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "",
-        _ realBehaviour: () -> String
-    ) -> Bool {
-        if markTriggered(quirk, of: quirks) { return true }
-        note(quirk.name, condition) {
-            Difference(name: quirk.name, pointer: pointer, sentence: realBehaviour(), instead: quirk.facts.instead)
-        }
-        return false
-    }
-
-    /// Returns whether the quirk is on, and if so records that it was triggered. Call it only where the quirk changes
-    /// the outcome.
-    @discardableResult
-    func markTriggered(_ quirk: Quirk, of quirks: Set<Quirk>) -> Bool {
-        guard quirks.contains(quirk) else { return false }
-        if !triggeredQuirks.contains(quirk) { triggeredQuirks.append(quirk) }
-        return true
-    }
-
-    /// Ends the request, and adds its differences to the response and its `X-Mock-Differs` header.
-    func mark(_ response: HTTPResponse, to request: HTTPRequest) -> HTTPResponse {
-        var response = response
-        response.differences = endRequest(status: response.status, isCounted: !request.isFromContractSuite)
-        if !response.differences.isEmpty {
-            response.headers.append(("X-Mock-Differs", response.differences.map(\.name).joined(separator: ", ")))
-        }
-        return response
     }
 }

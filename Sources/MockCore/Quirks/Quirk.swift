@@ -146,7 +146,7 @@ package enum Quirk: Int, CaseIterable, Sendable {
     case platformIsBedrock
     case promptSearchIgnoresCase
 
-    /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
+    /// Whether the mock never reproduces the quirk, and so reports it under every profile.
     package var isWarningOnly: Bool {
         [
             .endlessCronSearch, .unusualClockChanges, .finishedJobsCrashServer, .reportsCrashServer,
@@ -198,7 +198,7 @@ extension Set<Quirk> {
 extension WorldOptions {
     /// The profile's quirks, adjusted by those that were switched on or off individually.
     var chosenQuirks: Set<Quirk> {
-        quirks.reduce(into: profile == .server ? Quirk.all : []) { chosen, choice in
+        quirks.reduce(into: profile.quirks) { chosen, choice in
             guard let quirk = Quirk(name: choice.key) else { return }
             if choice.value { chosen.insert(quirk) } else { chosen.remove(quirk) }
         }

@@ -87,7 +87,7 @@ extension Scheduler0 {
             guard change.json.objectValue?.count == 1, let status = change.text("status").flatMap(JobStatus.init)
             else { throw problem }
             try db.run("UPDATE jobs SET status = ? WHERE id = ?", [status.rawValue, id])
-            try Planner(api: self, db: db).planChanged(job: id)
+            try Planner(api: self, db: db).planChanged(job: id, throughAPI: false)
         }
         try countWrite(db)
         try pastRuns.readNews(db, options)
@@ -109,7 +109,7 @@ extension Scheduler0 {
         let request = Request(
             call: HTTPRequest(method: route.operation.method, path: "/api/v1/jobs/\(job.id)"),
             operation: route.operation, parameters: ["id": "\(job.id)"], caller: .operator,
-            account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
+            account: AccountContext(id: job.accountID, apiLevel: nil), now: engine.clock.now,
             db: db, api: self, body: .success(.object(body)),
             isSubjectToFaults: false)
         _ = try route.handler(request)
@@ -122,10 +122,8 @@ extension Scheduler0 {
         return (reason, reason == nil ? try outlook.instants(count: count) : [])
     }
 
-    func checkManualRun(of id: Int64, _ db: Database) throws -> String? {
-        guard let job = try JobRuns(api: self, db: db).find(id)?.job, job.executorType == .local else {
-            return try ManualRuns(api: self, db: db).hint(job: id)
-        }
+    func checkManualRun(of id: Int64, _ db: Database) throws {
+        guard let job = try JobRuns(api: self, db: db).find(id)?.job, job.executorType == .local else { return }
         throw ControlError(
             status: 409, error: "job \(id) belongs to a local executor, which pulls and runs its own jobs",
             hint: "GET /api/v1/local-executors/\(job.executorID ?? 0)/jobs pulls them")

@@ -127,7 +127,9 @@ extension World {
             try engine.keep("created_at", engine.createdAt.milliseconds, db)
             try scheduler0.start(db)
             try engine.agenda.reload(db)
-            try StateDocument(world: self, db: db).read(source, file: file)
+            try shared.differences.excusing(as: .ofSeed) {
+                try StateDocument(world: self, db: db).read(source, file: file)
+            }
         }
     }
 

@@ -34,7 +34,7 @@ extension World {
             webhook.finish = { [finish = webhook.finish] engine, result in
                 var response = try finish(engine, result)
                 response.headers += marks.headers
-                response.differences = marks.differences
+                (response.differences, response.notes.quirks) = (marks.differences, marks.notes.quirks)
                 response.notes.at = engine.clock.latest
                 return response
             }

@@ -10,7 +10,7 @@ struct DifferenceNews {
 
     /// Returns the rows that can be published now.
     mutating func add(_ entries: [Differences.Entry]) -> [JSON] {
-        pending += entries
+        pending += entries.filter { !$0.difference.isReproduced }
         return awaitsRequest ? [] : take(afterRequest: nil)
     }
 

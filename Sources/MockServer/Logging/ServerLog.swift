@@ -60,11 +60,21 @@ struct ServerLog: WorldObserver {
 
     /// Logs each difference once per server, however many worlds and requests trigger it.
     func didMeet(_ differences: [Differences.Entry]) {
-        for difference in statistics.add(differences) {
+        for entry in differences where entry.difference.isReproduced {
+            if let quirk = Quirk(name: entry.difference.name) { Self.explain(quirk, in: name, to: logger, statistics) }
+        }
+        for difference in statistics.add(differences.filter { !$0.difference.isReproduced }) {
             logger.warning(
                 "differs from the real server (\(difference.name)): \(difference.sentence). \(difference.instead)",
                 metadata: metadata)
         }
+    }
+
+    /// Logs a reproduced quirk once per server. It is a notice, so that `exec` prints nothing about it.
+    static func explain(_ quirk: Quirk, in world: WorldName, to logger: Logger, _ statistics: Statistics) {
+        guard logger.logLevel <= .notice, statistics.isNew(quirk.name) else { return }
+        logger.notice(
+            "as on the real server, \(quirk.explanation) \(quirk.facts.instead)", metadata: ["world": "\(world)"])
     }
 
     func willStop(isDeleted: Bool, in turn: ObservedTurn) {

@@ -48,7 +48,6 @@ extension CompletedDelivery: LogRow {
         if delivery.fault?.end != nil { row["injected"] = true }
         if let hint { row["hint"] = .string(hint) }
         if let redirect = delivered.redirectNote { row["redirect"] = .string(redirect) }
-        if !delivery.repeatedKeys.isEmpty { row["repeatsKey"] = true }
         if isUndone { row["undone"] = true }
         return row
     }

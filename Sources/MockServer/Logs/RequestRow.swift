@@ -60,7 +60,7 @@ struct RequestRow: LogRow {
 
     var summary: JSONObject {
         let masked = MaskedRequest(self)
-        return [
+        var row: JSONObject = [
             "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(masked.method),
             "path": .string(masked.path), "query": .string(masked.query),
             "operation": operation.map(JSON.string) ?? .null, "status": status == 0 ? .null : .int(Int64(status)),
@@ -68,6 +68,11 @@ struct RequestRow: LogRow {
             "differences": .array(differences.map(\.json)), "violations": .array(masked.violations.map(\.json)),
             "ignored": .array(masked.ignored.map(\.json)), "hint": masked.hint.map(JSON.string) ?? .null,
         ]
+        let quirks = notes.quirks.map { quirk -> JSON in
+            ["name": .string(quirk.name), "sentence": .string(quirk.facts.server)]
+        }
+        if !quirks.isEmpty { row["quirks"] = .array(quirks) }
+        return row
     }
 
     /// The operations that a request to an unknown path or with a wrong method resembles.

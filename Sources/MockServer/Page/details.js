@@ -86,6 +86,7 @@ function findings(row) {
   return [["Violation", list(row.violations.map(note => `${note.in}: ${note.pointer} ${note.sentence}`))],
     ["Ignored", list(row.ignored.map(note => capital(note.sentence)))],
     ["Difference", list(row.differences.map(note => `${note.name}: ${note.sentence}`))],
+    ["As the real server", list((row.quirks ?? []).map(note => `${note.name}: ${note.sentence}`))],
     ["Hint", capital(row.hint ?? "")], ["Nearest", list(row.nearest)], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]];
 }
 
@@ -127,7 +128,6 @@ const DETAILS = {
       }, i && other.attempt <= deliveries[i - 1].attempt ? `Sent again ${minuteText(Date.parse(other.at))}` : `Attempt ${other.attempt}`))) : "",
       facts(["Sent", `${fullText(Date.parse(row.at))} to ${row.url}`],
         ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${durationText(row.milliseconds)}`)],
-        ["Key", row.repeatsKey && h("span", { class: "odd" }, "The same lastExecutionDateTime as the run before, like a repeat")],
         ["Redirect", row.redirect && h("span", { class: "odd" }, capital(row.redirect))],
         ["Hint", capital(row.hint ?? "")], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request), ...message("Response", row.answer)];

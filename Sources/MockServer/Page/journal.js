@@ -95,6 +95,9 @@ function listDeliveries() {
 function remark(row) {
   if (row.fault) return `Fault ${row.fault}`;
   const note = row.violations[0], difference = row.differences[0];
+  if (!note && !difference && !row.ignored.length && !row.hint && row.quirks) {
+    return `As the real server: ${row.quirks.map(quirk => quirk.name).join(", ")}`;
+  }
   if (!note && row.ignored.length) return capital(row.ignored[0].sentence);
   return note ? `Violation: ${note.pointer} ${note.sentence}` : difference ? `Difference: ${difference.sentence}` : capital(row.hint ?? "");
 }

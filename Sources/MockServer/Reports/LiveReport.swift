@@ -67,18 +67,33 @@ package final class LiveReport: Sendable {
     }
 
     /// An entry with a negative count takes back what an earlier one has added.
-    func add(_ differences: [Differences.Entry], source: String?, accepts: (String) -> Bool = { _ in false }) {
-        state.withLock { report in
-            for entry in differences {
-                let difference = entry.difference
-                let finding = Finding(
-                    .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
-                    severity: accepts(difference.name) ? .accepted : .warning, source: source,
-                    count: entry.count)
-                if entry.count > 0 { report?.add(finding) }
-                for _ in 0..<max(0, -entry.count) { report?.withdraw(finding) }
-            }
+    func add(_ differences: [Differences.Entry], adjust: (inout Finding) -> Void = { _ in }) {
+        for entry in differences {
+            var finding = Finding(entry)
+            adjust(&finding)
+            if entry.count > 0 { add(finding) }
+            for _ in 0..<max(0, -entry.count) { withdraw(finding) }
         }
+    }
+
+    /// Fails the run of `exec` for a test whose verdict nobody has asked for.
+    func judge(_ unjudged: Report?, by mode: StrictMode) {
+        state.withLock { report in
+            guard report?.failsOnGraveFindings == true else { return }
+            var mode = mode
+            if report?.strictOnlyKinds.isEmpty == false, !mode.allowsInvalidRequests { mode.rules.append(.strict) }
+            report?.fail(on: mode.failures(in: unjudged).map(\.finding.strictFailure))
+        }
+    }
+}
+
+extension Finding {
+    fileprivate init(_ entry: Differences.Entry) {
+        let difference = entry.difference
+        self.init(
+            .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
+            severity: difference.isReproduced ? .deviation : .warning, count: entry.count)
+        standing = difference.standing == .grave ? .grave : difference.standing == .ofSeed ? .ofSeed : .usual
     }
 }
 
@@ -99,10 +114,9 @@ extension Report {
 
 /// A finding together with the reports that it was added to, for a hazard that a later event can disprove.
 struct ReportedFinding: Sendable {
-    let finding: Finding
-    let reports: [LiveReport]
+    let added: [(report: LiveReport, finding: Finding)]
 
-    func withdraw() { for report in reports { report.withdraw(finding) } }
+    func withdraw() { for (report, finding) in added { report.withdraw(finding) } }
 }
 
 extension Statistics {
@@ -111,7 +125,7 @@ extension Statistics {
         guard !liveReport.isStarted else { return }
         let earlier = differencesByAdvice
         liveReport.start(with: report)
-        liveReport.add(earlier, source: nil)
+        liveReport.add(earlier)
         for host in unlistedHosts { liveReport.add(host, source: nil) }
     }
 }

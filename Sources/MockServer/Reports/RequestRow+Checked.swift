@@ -40,7 +40,17 @@ extension RequestRow {
         guard checked.hasFindings else { return [] }
         var exchange = recorded
         exchange.status = sentStatus
-        return checked.findings(exchange, bodyLimitBytes: 16 << 10)
+        return checked.findings(exchange, bodyLimitBytes: 16 << 10).map { found in
+            var finding = found
+            if finding.kind == .route, isUnserved { finding.standing = .grave }
+            return finding
+        }
+    }
+
+    /// Whether the router has refused the request. The mock also serves some paths that the document lacks.
+    private var isUnserved: Bool {
+        guard notes.fault == nil, request.oldPathFinding == nil else { return false }
+        return status == 404 || status == 405
     }
 
     /// Adds the response's violations, which the router has found already.

@@ -9,8 +9,9 @@ final class WorldReports: WorldObserver {
         /// Whether the server's report includes this world.
         var isCounted = true
         var hasBegun = false
-        var acceptedDifferences: Set<String> = []
-        var allowsInvalidRequests = false
+        var mode = StrictMode()
+        var hasVerdict = false
+        var hasFaultyWebhook = false
     }
 
     /// The report of this world's test.
@@ -38,10 +39,7 @@ final class WorldReports: WorldObserver {
                 status: 400, error: "cannot accept the unknown difference \"\(difference)\"",
                 hint: guess.map { "did you mean \($0)?" } ?? LiveReport.hintAtAcceptableNames)
         }
-        test.withLock {
-            $0.acceptedDifferences = Set(mode.acceptedDifferences)
-            $0.allowsInvalidRequests = mode.allowsInvalidRequests
-        }
+        test.withLock { $0.mode = mode }
     }
 
     func add(_ row: RequestRow, _ request: APIRequest) {
@@ -62,7 +60,15 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
+    /// Whether a fault has changed a webhook, which a correct handler may refuse by an assertion.
+    var hasFaultyWebhook: Bool { test.withLock(\.hasFaultyWebhook) }
+
+    func noteVerdict() { test.withLock { $0.hasVerdict = true } }
+
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
+        if delivery.delivery.isCopy || !delivery.delivery.cause.faults.isEmpty {
+            test.withLock { $0.hasFaultyWebhook = true }
+        }
         if !reports(of: test.withLock { $0 }).isEmpty { missingHandlers.note(delivery, report: add) }
     }
 
@@ -71,7 +77,11 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.stopWaiting(in: world)
     }
 
-    func willStop(isDeleted: Bool, in turn: ObservedTurn) { server.redirectedWrites.stopWaiting(in: world) }
+    func willStop(isDeleted: Bool, in turn: ObservedTurn) {
+        server.redirectedWrites.stopWaiting(in: world)
+        let test = test.withLock { $0 }
+        if test.hasBegun, !test.hasVerdict { server.liveReport.judge(own.report, by: test.mode) }
+    }
 
     @discardableResult
     private func add(_ finding: Finding) -> ReportedFinding {
@@ -81,17 +91,23 @@ final class WorldReports: WorldObserver {
 
     @discardableResult
     private func add(_ found: Finding, to reports: [LiveReport], of test: Test) -> ReportedFinding {
+        let added = reports.map { (report: $0, finding: adjusted(found, for: $0, of: test)) }
+        for (report, finding) in added { report.add(finding) }
+        return ReportedFinding(added: added)
+    }
+
+    private func adjusted(_ found: Finding, for report: LiveReport, of test: Test) -> Finding {
         var finding = found
-        finding.source = test.name
+        (finding.source, finding.isInTest) = (test.name, test.hasBegun)
+        // The contract suite errs on purpose, and a test runner judges the findings that it takes.
+        let isTaken = !test.hasBegun && report === server.liveReport && server.unclaimed.report(of: world) != nil
+        if isTaken || world.isOfContractSuite { finding.standing = min(finding.standing, .usual) }
         let isInvalidRequest = [.request, .route].contains(finding.kind) || finding.name == Hazard.rejectedJob.rawValue
-        let isAllowed = test.allowsInvalidRequests && isInvalidRequest
-        if isAllowed || finding.name.map(test.acceptedDifferences.contains) == true { finding.severity = .accepted }
-        for report in reports {
-            var added = finding
-            if test.allowsInvalidRequests, report.failsOnlyInStrictMode(finding.kind) { added.severity = .accepted }
-            report.add(added)
-        }
-        return ReportedFinding(finding: finding, reports: reports)
+        let isAllowed =
+            test.mode.allowsInvalidRequests && (isInvalidRequest || report.failsOnlyInStrictMode(finding.kind))
+        let isAccepted = isAllowed || finding.name.map(test.mode.acceptedDifferences.contains) == true
+        if isAccepted { finding.severity = .accepted }
+        return finding
     }
 
     /// Notes the findings for which strict mode has failed this world's test.
@@ -107,8 +123,7 @@ final class WorldReports: WorldObserver {
     func didMeet(_ differences: [Differences.Entry]) {
         let test = test.withLock { $0 }
         for report in reports(of: test) {
-            let acceptsAll = test.allowsInvalidRequests && report.failsOnlyInStrictMode(.difference)
-            report.add(differences, source: test.name) { acceptsAll || test.acceptedDifferences.contains($0) }
+            report.add(differences) { $0 = adjusted($0, for: report, of: test) }
         }
     }
 

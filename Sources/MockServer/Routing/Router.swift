@@ -150,6 +150,9 @@ struct Router: Sendable {
 
     private func logProblems(of response: HTTPResponse, to call: HTTPRequest, world name: WorldName) {
         if !response.violations.isEmpty { report(response.violations, of: call, world: name) }
+        for quirk in response.notes.quirks where !call.isFromContractSuite {
+            ServerLog.explain(quirk, in: name, to: logger, statistics)
+        }
         if let hint = response.notes.hint { say(hint, response.status, call, world: name) }
     }
 

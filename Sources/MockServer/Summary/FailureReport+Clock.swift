@@ -27,10 +27,12 @@ extension FailureReport {
         return ["the clocks differ: the application sent \(date), which is near \(clock)", "  \(adviceOnClock)"]
     }
 
-    /// A note for the end of the report, if the clocks differ but no request has such a date. It comes last because
+    /// A note for the end of the report, if the clocks differ and the requests have only other dates. It comes last because
     /// most applications with a different clock never use it for a job.
     var unusedOtherClock: [String] {
-        guard let applicationTime, mayHaveOtherClock, otherClock.isEmpty else { return [] }
+        guard let applicationTime, mayHaveOtherClock, otherClock.isEmpty,
+            requests.contains(where: { !$0.row.dates.isEmpty })
+        else { return [] }
         return ["note: the clocks differ, and the application's shows \(applicationTime). \(adviceOnClock)"]
     }
 }
@@ -39,13 +41,15 @@ extension RequestRow {
     /// A date in the request that was probably computed from the wall clock and not from the world's.
     fileprivate func date(near wall: Instant) -> Instant? {
         guard wall.distance(from: notes.at) > .days(1) else { return nil }
+        return dates.first { $0.distance(from: wall) < min(.days(32), $0.distance(from: notes.at)) }
+    }
+
+    fileprivate var dates: [Instant] {
         let body = (try? JSON.parse(call.body)) ?? .null
         let fields: [String] = (body.arrayValue ?? [body]).flatMap { object in
             ["startDate", "endDate", "run_date", "start_date", "end_date"].map { object.plainText($0) }
         }
-        return (fields + call.query.map(\.value)).compactMap { Instant(text: $0, in: .utc) }.first { date in
-            date.distance(from: wall) < min(.days(32), date.distance(from: notes.at))
-        }
+        return (fields + call.query.map(\.value)).compactMap { Instant(text: $0, in: .utc) }
     }
 }
 

@@ -74,6 +74,15 @@ extension FailureReport {
             limit: max(Self.longList, differences.count))
     }
 
+    private var quirksOfLastResponse: [Quirk] { requests.last?.row.notes.quirks ?? [] }
+
+    var lastQuirks: [String] {
+        section(
+            "in its last response, the mock did as the real server does:", quirksOfLastResponse.reversed().map(lines))
+    }
+
+    private func lines(of quirk: Quirk) -> [String] { ["  \(quirk.explanation)"] + details([quirk.facts.instead]) }
+
     /// The core does not record the quirks of unset dates, because it checks them for every response. They are found in
     /// the response bodies instead.
     var quirks: [String] {
@@ -83,8 +92,8 @@ extension FailureReport {
             return requests.contains { $0.row.responseBody.firstRange(of: unset) != nil }
         }
         let triggered = facts.triggeredQuirks + shown.filter { !facts.triggeredQuirks.contains($0) }
-        let items = triggered.sorted { $0.consequence < $1.consequence }
-            .map { ["  \($0.name): \($0.facts.server)"] + details([$0.facts.instead]) }
+        let items = triggered.filter { !quirksOfLastResponse.contains($0) }.sorted { $0.consequence < $1.consequence }
+            .map(lines)
         return section("quirks of the real server that the test met:", items, limit: items.count)
     }
 

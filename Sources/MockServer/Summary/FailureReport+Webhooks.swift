@@ -35,21 +35,6 @@ extension FailureReport {
             + section("webhooks that failed\(part):", failures)
     }
 
-    /// A run has one line, however often its webhook was retried, copied or sent again.
-    var repeatedKeys: [String] {
-        let items = deliveries.map(\.delivery).flatMap { delivery in
-            delivery.repeatedKeys.map {
-                ["  \(delivery.cause.runAt.rfc3339()) job \($0.job): lastExecutionDateTime \($0.key)"]
-            }
-        }
-        guard !items.isEmpty else { return [] }
-        return section("runs whose webhook has the same key as the run before:", items, limit: Self.shortList)
-            + details([
-                "A manual run had the instant of an earlier run, so a handler that discards repeats drops the next one.",
-                "Advance the clock by a second before a manual run.",
-            ])
-    }
-
     var pendingWebhooks: [String] {
         let items = pending.map { row in
             let cause = row.delivery.cause

@@ -24,7 +24,7 @@ struct FailureReport {
     /// The lines contain users' text, so pass them through `TestSummary.printable` before printing.
     var lines: [String] {
         let parts = [
-            clock, otherClock, quota, workers, lastRequests, webhooks, repeatedKeys, pendingWebhooks, runs,
+            lastQuirks, clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, runs,
             unsentWebhooks, faults, ignored, differences, quirks,
         ]
         return parts.flatMap(\.self) + unusedOtherClock

@@ -10,6 +10,8 @@ struct StrictMode: Sendable {
         case failOnIgnored = "fail-on-ignored"
         case failOnHazards = "fail-on-hazards"
         case failOnUnused = "fail-on-unused"
+        /// It is on unless strict mode is switched off, and forbids the grave findings of any kind.
+        case standard = "default"
 
         var kinds: [Finding.Kind] {
             switch self {
@@ -17,11 +19,14 @@ struct StrictMode: Sendable {
             case .failOnIgnored: [.ignored]
             case .failOnHazards: [.hazard, .route]
             // Unused set-up is in no report.
-            case .failOnUnused: []
+            case .failOnUnused, .standard: []
             }
         }
 
-        var heading: String { "the test passed, but \(self == .strict ? "strict mode" : rawValue) is on:" }
+        var heading: String {
+            if self == .standard { return "the test passed, but it does not show that the code works in production:" }
+            return "the test passed, but \(self == .strict ? "strict mode" : rawValue) is on:"
+        }
     }
 
     /// A finding that a rule forbids.
@@ -54,8 +59,10 @@ struct StrictMode: Sendable {
 
     /// Returns nil if no rule forbids the finding, which is then a warning.
     func failure(for finding: TestFinding) -> Failure? {
-        if finding.neverFails { return nil }
-        return rules.first { $0.kinds.contains(finding.kind) }.map { Failure(rule: $0, finding: finding) }
+        if finding.neverFails || finding.standing == .ofSeed { return nil }
+        return rules.first { $0 == .standard ? finding.standing == .grave : $0.kinds.contains(finding.kind) }.map {
+            Failure(rule: $0, finding: finding)
+        }
     }
 
     func failures(in report: Report?) -> [Failure] { rules.isEmpty ? [] : findings(in: report).compactMap(failure) }
@@ -63,7 +70,9 @@ struct StrictMode: Sendable {
     /// Returns the lines of the test's failure message. The caller must escape them.
     static func lines(_ failures: [Failure]) -> [String] {
         Rule.allCases.flatMap { rule -> [String] in
-            let lines = failures.filter { $0.rule == rule }.map(\.finding.line)
+            let lines = failures.filter { $0.rule == rule }.flatMap {
+                rule == .standard ? $0.finding.explanation : [$0.finding.line]
+            }
             return lines.isEmpty ? [] : [rule.heading] + lines
         }
     }
@@ -73,11 +82,13 @@ extension StrictMode {
     /// A test's own `strict` overrides the run's. The differences that either accepts are combined.
     init(options: JSON, _ environment: TestEnvironment) throws(ControlError) {
         self.init(acceptedDifferences: environment.acceptedDifferences + options.strings("acceptDifferences"))
-        let isStrictRun = try environment.isOn(.strict)
-        if options["strict"]?.boolValue ?? isStrictRun { rules.append(.strict) }
+        let isStrictRun = try environment.isStrict
+        let isStrict = options["strict"]?.boolValue ?? isStrictRun
+        if isStrict == true { rules.append(.strict) }
         if try environment.isOn(.failOnIgnored) { rules.append(.failOnIgnored) }
         if try environment.isOn(.failOnHazards) { rules.append(.failOnHazards) }
         if try environment.isOn(.failOnUnused) { rules.append(.failOnUnused) }
+        if isStrict != false { rules.append(.standard) }
         allowsInvalidRequests = options["strict"] == false
     }
 }

@@ -100,7 +100,7 @@ enum TestControl {
             let warnings = TestSummary.printableList(texts)
             return ControlResponse.json([
                 "login": login, "settings": setUp.settings, "warnings": warnings,
-                "rules": .array(setUp.strictMode.rules.map { .string($0.rawValue) }),
+                "rules": .array(setUp.strictMode.rules.filter { $0 != .standard }.map { .string($0.rawValue) }),
             ])
         } catch {
             return .control(error: error)
@@ -129,7 +129,8 @@ enum TestControl {
         }
         world.sweep.noteEnd(hasFailed: context.call.parameters.json["failed"]?.boolValue)
         if !keepsWorld { await context.worlds.close(name) }
-        var body = world.reports.own.report.flatMap { JSONReport($0).partial.objectValue } ?? [:]
+        let report = (try? world.test.setUp())?.wantsReport == false ? nil : world.reports.own.report
+        var body = report.flatMap { JSONReport($0).partial.objectValue } ?? [:]
         if hasPassed, !unused.isEmpty { body["unused"] = .array(unused.map(\.json)) }
         var response = body.isEmpty ? ControlResponse.done : ControlResponse.json(.object(body))
         if let quotaNotice { response.headers.append(("X-Mock-Quota", quotaNotice)) }

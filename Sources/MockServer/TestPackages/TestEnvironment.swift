@@ -93,6 +93,14 @@ struct TestEnvironment: Sendable {
             hint: "true, yes, on, false, no and off work too")
     }
 
+    /// This is nil if the run has switched strict mode neither on nor off.
+    var isStrict: Bool? {
+        get throws(ControlError) {
+            if commandLine[Variable.strict.name] == nil, exec?["strict"] == true { return true }
+            return self[.strict] == nil ? nil : try isOn(.strict)
+        }
+    }
+
     var acceptedDifferences: [String] {
         let listed = (self[.acceptDifference] ?? "").split { $0 == "," || $0.isWhitespace }
         return listed.map(String.init) + (exec?.strings("acceptDifferences") ?? [])

@@ -13,10 +13,15 @@ struct TestFinding: Sendable {
     let source: String?
     let isAccepted: Bool
     let neverFails: Bool
+    let standing: Finding.Standing
+    /// Whether it is a quirk that the mock has reproduced, of which a passing test hears nothing.
+    let isReproduced: Bool
     private let operationID: String?
 
     init(_ finding: Finding, in report: Report) {
         let text = FindingText(finding, in: report.coverage)
+        standing = finding.standing
+        isReproduced = finding.severity == .deviation
         kind = finding.kind
         cause = finding.cause.id
         count = Int64(finding.count)
@@ -35,11 +40,19 @@ struct TestFinding: Sendable {
     var strictFailure: StrictFailure { StrictFailure(kind: kind, cause: cause, source: source) }
 
     /// A line of a failure message. The failure report has the advice for a difference, but not for a hazard.
-    var line: String { sentence(after: name) + (kind == .hazard ? adviceSuffix : "") }
+    var line: String { sentence(after: label) + (kind == .hazard ? adviceSuffix : "") }
+
+    /// The outcome, the remedy and how to accept it, for a failure that no option has asked for.
+    var explanation: [String] {
+        let accept = #"  If that is meant, add "\#(name ?? "")" to the test's option acceptDifferences."#
+        return [sentence(after: name)] + (advice.map { ["  \($0)"] } ?? []) + [accept]
+    }
+
+    private var label: String? { kind == .ignored ? nil : name }
 
     /// What a package prints if the finding does not fail the test.
     var notice: JSON {
-        let text = sentence(after: name ?? operationID) + adviceSuffix
+        let text = sentence(after: label ?? operationID) + adviceSuffix
         // A package prints each cause once, so a quirk's further advice needs one of its own.
         let isUsual = name.flatMap(Quirk.init(name:)).map { $0.facts.instead == advice } ?? true
         return [

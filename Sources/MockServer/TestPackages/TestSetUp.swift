@@ -29,6 +29,8 @@ struct TestSetUp: Sendable {
     private(set) var warnings: [String]
     /// The faults among the options. Many tests may share them, so they need not take effect.
     let optionalFaults: [String]
+    /// Whether the end of the test returns its report.
+    private(set) var wantsReport = false
     private let isCounted: Bool
 
     /// Whether the test is told of set-up that never took effect.
@@ -51,6 +53,7 @@ struct TestSetUp: Sendable {
 
         strictMode.acceptedDifferences += body.json.strings("acceptDifferences")
         if !isCounted { strictMode.rules = [] }
+        wantsReport = body.flag("report") || strictMode.rules.contains { $0 != .standard }
         // A client that sends no `options` chooses its own defaults.
         guard body.has("options") else { return }
         let level = environment.exec?["apiLevel"]?.stringValue ?? "1.2"

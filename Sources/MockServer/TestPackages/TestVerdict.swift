@@ -15,10 +15,11 @@ enum TestVerdict {
         let setUp = try world.test.setUp()
         let hasPassed = body.text("outcome") == "passed"
         let isUnfinished = body.text("outcome") == "unfinished"
-        let newFindings =
-            isUnfinished ? [] : world.test.takeNew(setUp.strictMode.findings(in: world.reports.own.report))
+        world.reports.noteVerdict()
+        let found = setUp.strictMode.findings(in: withFailedAssertions(of: body, world))
+        let newFindings = isUnfinished ? [] : world.test.takeNew(found)
         let findings = hasPassed ? newFindings.compactMap(setUp.strictMode.failure) : []
-        let allowed = newFindings.filter { setUp.strictMode.failure(for: $0) == nil }
+        let allowed = newFindings.filter { !$0.isReproduced && setUp.strictMode.failure(for: $0) == nil }
         let hosts = world.reports.own.report?.unlistedHosts.all ?? []
         // `exec` prints a summary of its own.
         let notices = setUp.environment.exec == nil ? allowed.map(\.notice) + hosts.map(notice) : []
@@ -43,8 +44,10 @@ enum TestVerdict {
             )
         }
         let unused = hasPassed && failure.isEmpty ? notes : []
-        let (forbidden, noted) = setUp.strictMode.rules.contains(.failOnUnused) ? (unused, []) : ([], unused)
-        if !forbidden.isEmpty { failure = [StrictMode.Rule.failOnUnused.heading] + forbidden.map(\.line) }
+        let rule = setUp.strictMode.rules.first { $0 == .failOnUnused || $0 == .standard }
+        func isForbidden(_ note: UnusedNote) -> Bool { rule == .failOnUnused || rule == .standard && note.isAboutFault }
+        let (forbidden, noted) = (unused.filter(isForbidden), unused.filter { !isForbidden($0) })
+        if let rule, !forbidden.isEmpty { failure = [rule.heading] + forbidden.map(\.line) }
         warnings += noted.map(\.line)
 
         let hasFailed = body.text("outcome") == "failed" || !failure.isEmpty
@@ -55,13 +58,29 @@ enum TestVerdict {
         }
         return ControlResponse.json([
             "failed": .bool(hasFailed), "failure": .string(TestSummary.printable(failure)),
-            "findings": .array(findings.map(\.json) + forbidden.map(\.forbiddenFinding)),
+            "findings": .array(findings.map(\.json) + forbidden.map { $0.forbiddenFinding(by: rule ?? .standard) }),
             "report": .string(TestSummary.printable(report)),
             "warnings": TestSummary.printableList(warnings), "notices": .array(notices),
             "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
             "missingPath": .string(missingPath ?? ""), "unused": .array(noted.map(\.json)),
         ])
+    }
+
+    /// The world's report with the handler's failed assertions. A fault or a variant can make a correct one fail.
+    private static func withFailedAssertions(of body: ControlValues, _ world: ServedWorld) -> Report? {
+        var report = world.reports.own.report
+        guard !world.sweep.hasVariant, !world.reports.hasFaultyWebhook else { return report }
+        for error in body.list("handlerErrors") where error.flag("isAssertion") {
+            let text = SecretMask.masked(
+                text: String((error.text("text") ?? "").split(separator: "\n    at ").first ?? ""))
+            let message = PlainText.short(text.split(whereSeparator: \.isWhitespace).joined(separator: " "), 300)
+            let finding = Hazard.handlerAssertion.finding(
+                about: message, "an assertion failed in the webhook handler: \(message)",
+                advice: "Correct the code or the assertion. To make a webhook fail on purpose, raise another error.")
+            for _ in 0..<min(error.number("count") ?? 1, 1_000) { report?.add(finding) }
+        }
+        return report
     }
 
     private static func notice(about host: UnlistedHost) -> JSON {

@@ -11,14 +11,16 @@ struct UnusedNote: Sendable {
     /// The same for all tests that have made the same mistake.
     let cause: String
     let sentence: String
+    /// A fault in vain fails its test, which then has not tested what it says.
+    let isAboutFault: Bool
 
     var line: String { "\(Self.name): \(sentence) (if that is meant, accept the difference \"\(Self.name)\")" }
     var json: JSON { ["cause": .string(cause), "text": .string(TestSummary.printable([sentence]))] }
 
     /// The note as one of a verdict's `findings`.
-    var forbiddenFinding: JSON {
+    func forbiddenFinding(by rule: StrictMode.Rule) -> JSON {
         [
-            "rule": .string(StrictMode.Rule.failOnUnused.rawValue), "name": .string(Self.name),
+            "rule": .string(rule.rawValue), "name": .string(Self.name),
             "kind": .string(Self.name),
             "cause": .string(cause), "sentence": .string(TestSummary.printable([sentence])), "advice": "", "source": "",
         ]
@@ -35,8 +37,10 @@ struct UnusedNote: Sendable {
             let (kind, reason) = entry.reason(in: turn)
             let rows = entry.isTableRow ? tables[kind + entry.period, default: []] : []
             let title = rows.count > 1 ? UnusedSetUp.title(ofTable: rows) : entry.title
+            let isFault = if case .fault = entry.subject { true } else { false }
             return UnusedNote(
-                cause: "\(title): \(kind)\(entry.period)", sentence: "\(title) never took effect: \(reason)")
+                cause: "\(title): \(kind)\(entry.period)", sentence: "\(title) never took effect: \(reason)",
+                isAboutFault: isFault)
         }
         var seen: Set<String> = []
         return notes.filter { seen.insert($0.cause).inserted }

@@ -223,7 +223,7 @@ struct Reader: Sendable {
 
     /// Returns the normalised words of the range, for use in messages.
     func quote(_ range: Range<Int>) -> String {
-        range.clamped(to: 0..<tokens.count).map { tokens[$0].text }.joined(separator: " ")
+        range.clamped(to: 0..<tokens.count).map { tokens[$0].foreignSpelling ?? tokens[$0].text }.joined(separator: " ")
     }
 }
 

@@ -35,7 +35,8 @@ extension Reader {
     /// One time. Beside a time around noon, "lunchtime" is not a second one: "lunchtime at 12:30", "1:15 lunchtime".
     private func listItem(_ index: Int, allowsBareHour: Bool) throws(Refusal) -> ClockFound? {
         guard let found = try clock(index, allowsBareHour: allowsBareHour) else { return nil }
-        let following = skipping(found.next, "at around")
+        let isApposed = word(index) == "lunchtime" && isMark(found.next, ",") && !isWord(found.next + 1, "and")
+        let following = skipping(isApposed ? found.next + 1 : found.next, "at around")
         if word(following) == "lunchtime", let time = aroundNoon(found.clock) { return (time, following + 1) }
         guard word(index) == "lunchtime", let exact = try clock(following, allowsBareHour: following > found.next),
             number(following) == nil || unit(exact.next) == nil, let time = aroundNoon(exact.clock)

@@ -138,7 +138,10 @@ extension Reader {
         let isPlace = isWord(index, ZoneNames.parts)
         let isPlaceName = isPlace && tokens[index].isCapitalised
         // "every day Brazil time at 9am"
-        guard followsTime else { return isPlaceName && endsPhrase(index + 2) }
+        guard followsTime else {
+            let isCountry = tokens[index].isCapitalised && index > 0 && ZoneNames.isCountry(word(index))
+            return (isPlaceName || isCountry) && endsPhrase(index + 2)
+        }
         // "6am central heating"
         if isWord(index, "central mountain") { return true }
         // "9am Europe/Londn"

@@ -67,6 +67,15 @@ struct Utterance {
     /// Whether the task rules a morning hour out, unlike "make the bed".
     var isOfEvening: Bool { says("dinner|supper|bedtime|evening|to bed|for bed|before bed") && !mentionsMorning }
 
+    /// Whether the time is that of the meal, unlike in "defrost the dinner at 8" and "book dinner at 9".
+    var isAtEveningMeal: Bool {
+        reader.tokens.indices.contains { index in
+            reader.isWord(index, "dinner supper") && (index == 0 || reader.isWord(index - 1, "about of have"))
+                && !mentionsMorning
+                && (reader.isWord(index + 1, "at on with tomorrow today this next") || reader.weekday(index + 1) != nil)
+        }
+    }
+
     /// Whether the task is a daytime activity or message for people, unlike "clear /tmp on srv3".
     var isOfPeople: Bool {
         let isTechnical = reader.tokens.contains { token in

@@ -42,6 +42,7 @@ struct HalfOfDay {
         }
         let isSoon = day == .unnamed && (evening - Self.soon..<evening).contains(now)
         if isSoon, hour >= 6, utterance.verb != .job, !utterance.mentionsMorning { return assuming(clock.pm) }
+        if hour < 11, utterance.verb != .job, utterance.isAtEveningMeal { return assuming(clock.pm) }
         if clock.hour > 6 { return day == .recurring && !utterance.mentionsEvening ? clock.am : assuming(clock.am) }
         let isTechnical = utterance.verb == .job || mayBeLiteral(clock) && utterance.isUpkeep
         let isPersonal = !isTechnical && (utterance.verb == .reminder || utterance.isOfPeople)

@@ -8,6 +8,8 @@ struct Letter: Hashable, Sendable {
     var source: Range<Int>
     /// Whether it was written as a capital.
     var isUpper: Bool
+    /// What the user has written.
+    var scalar: Unicode.Scalar = " "
 
     /// Stands for a letter of another script: part of a word that no rule knows.
     static let foreign: UInt8 = 0x01

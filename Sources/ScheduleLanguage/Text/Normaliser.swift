@@ -14,7 +14,8 @@ enum Normaliser {
             guard source.upperBound <= maximumBytes else { break }
             for byte in plain(scalar).utf8 {
                 let isUpper = (0x41...0x5A).contains(byte)
-                letters.append(Letter(byte: isUpper ? byte + 0x20 : byte, source: source, isUpper: isUpper))
+                letters.append(
+                    Letter(byte: isUpper ? byte + 0x20 : byte, source: source, isUpper: isUpper, scalar: scalar))
             }
             offset = source.upperBound
         }

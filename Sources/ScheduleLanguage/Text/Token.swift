@@ -48,6 +48,8 @@ struct Token: Hashable, Sendable {
     var isCapitalised: Bool = false
     /// The original word, if a typo in it was corrected.
     var repairedFrom: String?
+    /// The original word, if it has letters of another script.
+    var foreignSpelling: String?
 
     var isClock: Bool { if case .clock = kind { true } else { false } }
     var isNumber: Bool { if case .number = kind { true } else { false } }

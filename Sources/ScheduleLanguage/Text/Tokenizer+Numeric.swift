@@ -139,6 +139,10 @@ extension Tokenizer {
             at = stop + 3
             return true
         }
+        if let end = endOfSpacedPhoneNumber {
+            add(.opaque, at..<end)
+            return true
+        }
         let isThousands = has(",", at: stop) && digits(stop + 1)?.count == 3
         let isPhone = has("-", at: stop) && stop - at >= 3 && byte(stop + 1).isDigit && !startsHourRange
         guard
@@ -149,6 +153,23 @@ extension Tokenizer {
         while end > at + 1, has("-,", at: end - 1) { end -= 1 }
         add(.opaque, at..<end)
         return true
+    }
+
+    /// `020 0315`, `555 123 0945`: groups of digits after a verb of calling, or the first of which is an area code.
+    private var endOfSpacedPhoneNumber: Int? {
+        guard let first = digits(at), first.count == 3 else { return nil }
+        let followsVerb = tokens.suffix(3).contains {
+            ["call", "ring", "phone", "dial", "text", "fax"].contains($0.text)
+        }
+        let followsNoun = tokens.last.map { ["room", "flat", "desk", "office", "gate"].contains($0.text) } ?? false
+        guard has("0", at: at) || followsVerb && !followsNoun else { return nil }
+        var end = first.end
+        while has(" ", at: end), let group = digits(end + 1), (3...4).contains(group.count), isBoundary(group.end),
+            !has(":", at: group.end)
+        {
+            end = group.end
+        }
+        return end > first.end ? end : nil
     }
 
     /// `0900-1700`

@@ -64,6 +64,9 @@ struct Tokenizer {
             Token(
                 kind: kind, text: custom ?? text(range), source: first.source.lowerBound..<last.source.upperBound,
                 isSpaced: isSpaced(range.lowerBound), isCapitalised: first.isUpper))
+        if letters[range].contains(where: { $0.byte == Letter.foreign }) {
+            tokens[tokens.count - 1].foreignSpelling = String(String.UnicodeScalarView(letters[range].map(\.scalar)))
+        }
         at = range.upperBound
     }
 

@@ -5,6 +5,8 @@ extension ZoneNames {
             || ["ian", "can", "ese", "ish"].contains(where: word.hasSuffix)
     }
 
+    static func isCountry(_ word: String) -> Bool { countries.contains(word) }
+
     /// One-word names that are in neither `parts` nor `places`.
     private static let countries = WordSet(
         """

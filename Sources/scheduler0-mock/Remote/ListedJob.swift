@@ -34,6 +34,8 @@ struct ListedJob {
     /// A run without a pending webhook may be queued behind others, or have a scripted delay.
     var isRunning: Bool { pending != nil || unfinishedRun != nil && !isRetrying && !isHeld }
 
+    private var isLastRetrying: Bool { isRetrying && last?.at.instant == unfinishedRun }
+
     var status: String { row.blockedBy == nil ? row.status : "active" }
     var noNextRun: String? { row.reason.map { "none: \(row.blockedBy ?? Self.reasons[$0]?.0 ?? $0)" } }
 
@@ -42,7 +44,7 @@ struct ListedJob {
         let next = noNextRun ?? row.next?.text ?? ""
         let texts: [String] = [
             id.description, label, "\(row.schedule) (\(row.timezone))", next + handled,
-            last.map { "\($0.at.text) \($0.outcome)" } ?? "never",
+            last.map { "\($0.at.text) \(isLastRetrying ? "retrying" : $0.outcome)" } ?? "never",
         ]
         return texts.map { Table.Cell($0) }
     }
@@ -52,7 +54,7 @@ struct ListedJob {
         let zone = row.timezone
         let city = zone == "UTC" ? "" : " (\(zone.split(separator: "/").last ?? ""))"
         let lastRun = last.map { run in
-            let outcome = run.state == "success" ? "ok" : run.state
+            let outcome = run.state == "success" ? "ok" : isLastRetrying ? "retrying" : run.state
             let distance = Terminal.distance(to: run.at.instant, from: now)
             return Table.Cell("\(outcome) \(distance)", colour: Colour(failed: run.hasFailed))
         }

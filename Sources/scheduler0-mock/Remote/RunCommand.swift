@@ -29,7 +29,7 @@ struct RunCommand: ParsableCommand {
         let details = webhooks.isEmpty ? ["No webhook was sent."] : webhooks.flatMap(Self.lines)
         return SingleResult(
             json: .object(whole), lines: ["Job \(result.jobID) \(outcome)"] + details,
-            notes: result.hint.map { ["Note: \($0)."] } ?? [], hasFailed: failed)
+            hasFailed: failed)
     }
 
     /// The server's advice about these webhooks, without repetitions.

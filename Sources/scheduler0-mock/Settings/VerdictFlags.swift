@@ -87,7 +87,7 @@ struct IgnoredInputFlags: ParsableArguments {
     }
 }
 
-/// `exec --strict`. It does not read SCHEDULER0_MOCK_STRICT, with which the test packages fail single tests.
+/// `exec --strict`.
 struct StrictFlag: ParsableArguments {
     @Flag(
         help: """
@@ -95,4 +95,10 @@ struct StrictFlag: ParsableArguments {
             that violates the OpenAPI document. A test may switch it off.
             """)
     var strict = false
+
+    /// This is nil unless the option or its variable switches strict mode on or off.
+    func choice(_ environment: Environment) throws(CommandFailure) -> Bool? {
+        let hasVariable = environment.variables[Environment.variable(for: "strict")]?.isEmpty == false
+        return strict || hasVariable ? try environment.isSet(strict, "strict") : nil
+    }
 }

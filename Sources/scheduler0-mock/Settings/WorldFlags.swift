@@ -18,10 +18,12 @@ struct WorldFlags: ParsableArguments {
             valueName: "list"))
     var faults: [String] = []
 
-    @Option(help: "The API version for endpoints that differ between 1.0 and 1.2. (default: 1.0)")
+    @Option(help: "The API version for endpoints that differ between 1.0 and 1.2. (default: the installed SDK's)")
     var apiLevel: APILevel?
 
-    @Option(help: "Follow the API documentation, or reproduce the real server's deviations. (default: documented)")
+    @Option(
+        help: "Reproduce the real server's quirks where the documentation is silent, none, or all. (default: realistic)"
+    )
     var profile: Profile?
 
     @OptionGroup var profileFile: ProfileFileFlags

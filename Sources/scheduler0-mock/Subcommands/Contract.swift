@@ -152,6 +152,8 @@ struct Contract: ParsableCommand {
         options.baseline = try baseline.known(environment)
         let expected = try expectedBehaviour(environment)
         (options.profile, options.quirks, options.guardsRestartedNode) = expected
+        let (chosen, file) = (try environment.value(profile, "profile"), try profileFile.read(environment))
+        options.takesMocksQuirks = chosen == nil && file == nil
         options.inform = { ProgressLine.print("contract: \($0)") }
         options.failsFast = try environment.isSet(failFast, "fail-fast")
         if let value = try environment.value(seed, "seed") { options.seed = value }

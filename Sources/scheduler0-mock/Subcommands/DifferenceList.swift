@@ -6,7 +6,9 @@ struct DifferenceList: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "differences",
         abstract: "List the real server's known deviations from its documentation, with advice and evidence.",
-        discussion: "Use these names with --quirk and --no-quirk. They also appear in the X-Mock-Differs header.")
+        discussion:
+            "Use these names with --quirk and --no-quirk. They also appear in the headers X-Mock-Quirks and X-Mock-Differs."
+    )
 
     @Flag(help: "Print docs/differences.md.")
     var markdown = false
@@ -23,7 +25,8 @@ struct DifferenceList: ParsableCommand {
                   real server  \(facts.server)
                   advice       \(facts.instead)
                   evidence     \(facts.evidence.summary)
-                  warns        \(quirk.isWarningOnly ? "under both profiles" : warns)
+                  by default   \(quirk.treatment.summary)
+                  warns        \(quirk.isWarningOnly ? "under every profile" : warns)
 
                 """
         }.joined()
@@ -35,11 +38,69 @@ struct DifferenceList: ParsableCommand {
         """
         # Differences from the real server
 
-        A *quirk* is a known way in which the real server deviates from its API documentation. By default the mock
-        follows the documentation and reports a *difference* when a quirk would have changed the outcome: in the
-        `X-Mock-Differs` header, in `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
-        The mock cannot see that you follow some advice, such as making a receiver idempotent, and goes on warning.
-        [Accept the difference](python.md#accept-a-difference) then.
+        A *quirk* is a known way in which the real server deviates from its API documentation. This page is
+        ordered by what the default profile does about each.
+
+        A quirk that the mock reproduces is named in the header `X-Mock-Quirks`, once in the log, and in a failed test's
+        report. Only the unset dates of `zero-dates` and `last-execution-unset` are in no header. Any other quirk that
+        would have changed the outcome is a *difference*. It is named in `X-Mock-Differs`, in
+        `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
+
+        The mock cannot see that you follow some advice, such as making a receiver idempotent.
+        [Accept the difference](reports.md#accept-a-finding) then. `--quirk NAME` and `--no-quirk NAME` switch one quirk
+        on or off. `scheduler0-mock differences --markdown` generates this page.
+
+        ## Quirks that fail the test
+
+        The mock accepts these requests, and the test fails afterwards. In a seed they only warn.
+
+        ### Harm
+
+        A spec of five fields only warns if `/prompt` has returned it at level 1.0, or `/ai/schedule` has written it.
+
+        \(table { $0.treatment == .harms })
+
+        ### Refused in production
+
+        The documentation of the SDK 1.0.0 shows these requests, so at [API level](settings.md#api-levels) 1.0 they only
+        warn. So does a date that is past on the world's clock, but not on the wall clock. On a frozen clock, a start at
+        the present instant counts as past.
+
+        \(table { $0.treatment == .refusedInProduction })
+
+        ## Quirks that are reproduced
+
+        Strict mode fails a test that meets one of these. When a request creates or updates a job, the mock checks its
+        next 12 years for clock changes, distant runs and an endDate between two runs.
+
+        A seed's recurring job without a start, or with a past one, counts as started. So does a new job with a past
+        start. The control API resumes a paused job in spite of `idle-jobs-stay-idle`.
+
+        \(table { $0.treatment == .reproduced && $0.facts.isReported && !$0.isRefuted })
+
+        ### Quirks that never warn
+
+        These change the format of a response or depend on timing, so no mode fails on them. `task-events-first` is a
+        race on the real server. Within a second of its end, a job-creation task takes the longest path in the mock:
+        state 1, then state 2 without output, then the complete task.
+
+        \(table { $0.treatment == .reproduced && !$0.facts.isReported && !$0.isRefuted })
+
+        ## Quirks that the default does not reproduce
+
+        Most of them warn. `--profile server` reproduces all but `unusual-clock-changes`, and those that are refuted.
+
+        ### The mock's purpose or a source document says the opposite
+
+        \(table { $0.treatment == .contradicted })
+
+        ### Never seen running, or not reproducible
+
+        \(table { $0.treatment == .unseen || $0.isRefuted })
+
+        ### They violate the OpenAPI document
+
+        \(table { $0.treatment == .violatesDocument })
 
         ## Differences that lose jobs or data
 
@@ -49,27 +110,9 @@ struct DifferenceList: ParsableCommand {
 
         \(requeueing)
 
-        ## Test for differences
-
-        Some quirks [never warn](#quirks-that-never-warn), so run your tests under both profiles:
-
-        ```sh
-        scheduler0-mock exec -- pytest
-        scheduler0-mock exec --profile server -- pytest
-        ```
-
-        To fail a run that reports any difference:
-
-        ```sh
-        scheduler0-mock exec --fail-on-differences -- pytest
-        ```
-
-        `--profile server` enables the real server's quirks. `--quirk NAME` and `--no-quirk NAME` enable or disable one.
-        This page is generated by `scheduler0-mock differences --markdown`.
-
         ## When a warning is withdrawn
 
-        `runs-after-end-date` and `reports-crash-server` leave the summary and strict mode if a request deletes or pauses
+        `runs-after-end-date` and `reports-crash-server` no longer count if a request deletes or pauses
         the job in time: before the late run, or within a minute of the report and before feature 3 is added.
 
         - Deleting the project withdraws nothing, and resuming the job brings the warning back.
@@ -84,41 +127,9 @@ struct DifferenceList: ParsableCommand {
         [What was run](evidence/observed.md) has the details, and what the mock does not imitate.
         `scheduler0-mock calibrate` finds out which quirks your cluster has.
 
-        ## Quirks that warn
-
-        When a request creates or updates a job, the mock checks its next 12 years for clock changes, distant runs and
-        an endDate between two runs. A seed's job gets that last warning only when it ends.
-
-        An invalid update of a deleted job returns 404 without a warning, although the real server can return 400.
-
-        The default profile returns dates in UTC. It therefore cannot tell a date that a client has copied from a
-        response from the same date written in UTC, and `zulu-dates-are-local` warns of neither. This concerns the
-        start, the end and the run times of the account's jobs. `--profile server` tells them apart.
-
-        On a frozen clock, a new job may start at the present instant. `past-dates-refused` then warns under both
-        profiles.
-
-        \(table { $0.facts.isReported && !$0.isWarningOnly })
-
-        ## Quirks that only warn
-
-        The mock does not reproduce these, so it warns under both profiles. `--no-quirk NAME` silences the warning.
-
-        \(table { $0.isWarningOnly })
-
-        ## Quirks of no profile
-
-        Only `--quirk NAME` enables these.
-
-        \(table { $0.isRefuted })
-
-        ## Quirks that never warn
-
-        These change the format of a response or depend on timing, and the mock cannot tell whether your client is
-        affected. `task-events-first` is a race on the real server. With the quirk enabled the mock always takes the
-        longest path for a job-creation task: state 1, then state 2 without output, then the complete task.
-
-        \(table { !$0.facts.isReported && !$0.isRefuted })
+        An invalid update of a deleted job returns 404 without a warning, although the real server can return 400. The
+        profile `documented` returns dates in UTC, so there `zulu-dates-are-local` does not warn of a date that a client
+        may have copied from a response.
 
         """
     }
@@ -175,5 +186,16 @@ struct DifferenceList: ParsableCommand {
             "| Quirk | Documented or expected | Real server | Advice | Other evidence |", "|---|---|---|---|---|",
         ]
         return (head + rows).joined(separator: "\n")
+    }
+}
+
+extension Quirk.Treatment {
+    fileprivate var summary: String {
+        switch self {
+        case .harms: "fails the test"
+        case .refusedInProduction: "fails the test, except at API level 1.0"
+        case .reproduced: "reproduced"
+        case .contradicted, .unseen, .violatesDocument: "not reproduced"
+        }
     }
 }

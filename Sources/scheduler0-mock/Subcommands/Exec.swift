@@ -16,8 +16,9 @@ struct Exec: ParsableCommand {
             The command finds the server in SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
             SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD. The pytest plugin uses this server \
             and its settings.
-            The exit code is the command's, or 128+n if signal n ended it. It is 1 if the command succeeded but a \
-            check enabled by a Verdict option or by --strict-contract failed.
+            The exit code is the command's, or 128+n if signal n ended it. If the command succeeded, it is 1 for what \
+            production refuses or suffers from, an unknown route, a misspelt field, a missing handler or a failed \
+            Verdict option. It is 2 if nothing reached the mock, unless --min-operations is 0.
             """)
 
     @OptionGroup var network: NetworkFlags
@@ -57,6 +58,9 @@ struct Exec: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
+        if let line = options.world.assumeLevel(for: command.first, environment) {
+            Standard.error.write("scheduler0-mock exec: \(line)\n")
+        }
         try network.apply(to: &options, environment)
         try https.apply(to: &options, environment)
         let folder = try RecordingFolder(save, environment)
@@ -66,7 +70,9 @@ struct Exec: ParsableCommand {
         var report = try LiveReport.emptyReport(of: api ?? .standard)
         try verdict.apply(to: &report, environment)
         if options.world.strictContract { report.severities[.response] = .violation }
-        if strictMode.strict { report.applyStrictMode() }
+        let isStrict = try strictMode.choice(environment)
+        if isStrict == true { report.applyStrictMode() }
+        report.failsOnGraveFindings = isStrict != false
         options.instruments.report = report
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
@@ -74,7 +80,10 @@ struct Exec: ParsableCommand {
             var variables = try ExecEnvironment.variables(server, options, environment)
             let accepted = report.acceptedDifferences.sorted()
             variables["SCHEDULER0_EXEC"] =
-                try Self.pluginInstructions(server, world, options.world, environment, api: api, accepting: accepted)
+                try Self.pluginInstructions(
+                    server, world, options.world, environment, api: api, accepting: accepted,
+                    isStrict: strictMode.strict
+                )
                 .text
             return try CommandTrust.with(options, variables) {
                 try ChildProcess(command: command, environment: $0).wait()
@@ -88,6 +97,10 @@ struct Exec: ParsableCommand {
             report.checks.append(Check(name: "exited with code \(exitCode)", scenario: "command", outcome: .failed))
             report.isInterrupted = StopRequest.latest != nil || exitCode == Interruptible.exitCode
             report.countStrictFailures()
+        }
+        let isUnused = exitCode == 0 && server.statistics.requestsServed == 0 && isStrict != false
+        if isUnused, report.operationGate.minimum == nil {
+            report.incompleteness = "the command sent no request to the mock; if that is meant, add --min-operations 0"
         }
         Standard.error.write(
             RunSummary(report).text(
@@ -108,12 +121,13 @@ struct Exec: ParsableCommand {
         }
         if isFileMissing, exitCode == 0 { throw CommandFailure.exit(2) }
         if report.hasFailed { throw CommandFailure.exit(exitCode == 0 ? 1 : exitCode) }
+        if let gap = report.incompleteness { throw CommandFailure.cannotStart("exec: \(gap)") }
     }
 
     /// Tells the pytest plugin to use this server, and which of its own defaults not to apply.
     static func pluginInstructions(
         _ server: RunningServer, _ world: WorldFlags, _ options: WorldOptions, _ environment: Environment,
-        api: APIName?, accepting differences: [String] = []
+        api: APIName?, accepting differences: [String] = [], isStrict: Bool = false
     ) throws(CommandFailure) -> JSON {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }
@@ -129,7 +143,7 @@ struct Exec: ParsableCommand {
             "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,
             "clock": .bool(mode == .real || now != nil || seed["clock"] != nil),
             "api": api.map { .string($0.rawValue) } ?? .null,
-            "acceptDifferences": .array(differences.map(JSON.string)),
+            "acceptDifferences": .array(differences.map(JSON.string)), "strict": .bool(isStrict),
         ]
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CScheduler0Library
+import Logging
 import MockCore
 import MockServer
 import Sockets
@@ -58,7 +59,9 @@ struct Serve: ParsableCommand {
 
     func run() throws {
         let environment = Environment.ofProcess
-        let options = try options(environment)
+        var assumed = try options(environment)
+        if let line = assumed.world.assumeLevel(environment) { assumed.logger.notice("\(line)") }
+        let options = assumed
         let readyFile = try environment.path(readyFile, "ready-file").map { ReadyFile(path: $0) }
         try readyFile?.remove()
         if let parent = try environment.value(parent, "parent") { try ParentWatch.start(parent: parent) }

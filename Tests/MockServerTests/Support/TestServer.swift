@@ -10,7 +10,7 @@ func withServer<Value>(
     body: (RunningServer) async throws -> Value
 ) async throws -> Value {
     var options = ServerOptions(world: WorldOptions(), logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
-    options.port = 0
+    (options.port, options.world.profile) = (0, .documented)
     configure(&options)
     let server = try await MockServer.start(options)
     do {

@@ -225,6 +225,11 @@ def has_gate(config: pytest.Config) -> bool:
     return any(is_on(option(config, name)) for name in GATES)
 
 
+def is_judged(config: pytest.Config) -> bool:
+    """Whether any finding can fail a test of this run. Grave ones do, unless strict mode is switched off."""
+    return has_gate(config) or str(option(config, "strict")).lower() not in _OFF
+
+
 def is_on(value: object) -> bool:
     return str(value).lower() in _ON
 

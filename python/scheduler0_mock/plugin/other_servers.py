@@ -1,22 +1,41 @@
-"""Includes the servers that tests start themselves in a run's summary.
+"""Includes the servers that tests start themselves in a run's verdict and its summary."""
 
-A run that checks or reports its findings takes all of theirs. Any other run takes only the hosts of their webhooks.
-"""
+from typing import Any
 
 import pytest
 
 from .. import observers
+from ..files import real_files
 from . import run_report
-from .host_watch import HostWatch
-from .options import has_gate
+from .keys import RUNNING
+from .options import has_gate, is_judged
+
+
+class _FirstServer:
+    """An `Observer` that loads the real one only in a run that has a server."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    def started(self, server: Any) -> None:
+        _observe_all_servers(self._config).started(server)
+
+    def used(self, server: Any, world: str) -> None:
+        _observe_all_servers(self._config).used(server, world)
+
+    def ending(self, server: Any) -> None:
+        """A server that is observed has the real observer."""
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    watch = HostWatch(config)
-    config.pluginmanager.register(watch)
     patch = pytest.MonkeyPatch()
-    patch.setattr(observers, "default", watch)
+    patch.setattr(observers, "default", _FirstServer(config) if is_judged(config) else None)
     config.add_cleanup(patch.undo)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    item.config.stash[RUNNING] = item
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
@@ -30,7 +49,9 @@ def pytest_collection_finish(session: pytest.Session) -> None:
         _observe_all_servers(session.config)
 
 
-def _observe_all_servers(config: pytest.Config) -> None:
-    from .run_servers import servers_of
+def _observe_all_servers(config: pytest.Config) -> observers.Observer:
+    with real_files():
+        from .run_servers import servers_of
 
     servers_of(config).observe_all()
+    return servers_of(config)

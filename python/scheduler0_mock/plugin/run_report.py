@@ -24,9 +24,6 @@ _STOPPED_KEY = "scheduler0_mock_stopped"
 #: The server's warnings about options and variables that have no effect.
 _WARNINGS = pytest.StashKey[set[str]]()
 _WARNINGS_KEY = "scheduler0_mock_warnings"
-#: The warning for each host that a test's own server has refused.
-_HOSTS = pytest.StashKey[Dict[str, str]]()
-_HOSTS_KEY = "scheduler0_mock_hosts"
 _UNUSED_KEY = "scheduler0_mock_unused"
 _WORKER_KEY = "scheduler0_mock_reports"
 _LOSS = "a server or world ended before its findings were read, so requests are missing from this run's checks"
@@ -49,17 +46,6 @@ def note_quota(config: pytest.Config, test: str) -> None:
 
 def note_warnings(config: pytest.Config, warnings: List[str]) -> None:
     config.stash.setdefault(_WARNINGS, set()).update(warnings)
-
-
-def note_host(config: pytest.Config, host: str, warning: str) -> None:
-    config.stash.setdefault(_HOSTS, {})[host] = warning
-
-
-def _host_warnings(config: pytest.Config) -> List[str]:
-    """The warnings of `note_host`, without the hosts that the summary names."""
-    named = {row["host"] for part in config.stash.get(_PARTS, []) for row in part.get("unlistedHosts", [])}
-    hosts = config.stash.get(_HOSTS, {})
-    return [_with_pytest_options(warning) for host, warning in hosts.items() if host not in named]
 
 
 def _with_pytest_options(text: str) -> str:
@@ -184,8 +170,6 @@ def pytest_testnodedown(node: Any) -> None:
     for test in getattr(node, "workeroutput", {}).pop(_STOPPED_KEY, []):
         note_quota(node.config, test)
     note_warnings(node.config, getattr(node, "workeroutput", {}).pop(_WARNINGS_KEY, []))
-    for host, warning in getattr(node, "workeroutput", {}).pop(_HOSTS_KEY, {}).items():
-        note_host(node.config, host, warning)
     unused.notes_of(node.config).extend(getattr(node, "workeroutput", {}).pop(_UNUSED_KEY, []))
 
 
@@ -196,7 +180,6 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
     if hasattr(config, "workeroutput"):
         config.workeroutput[_WORKER_KEY] = json.dumps(parts)
         config.workeroutput[_WARNINGS_KEY] = list(config.stash.get(_WARNINGS, ()))
-        config.workeroutput[_HOSTS_KEY] = config.stash.get(_HOSTS, {})
         config.workeroutput[_STOPPED_KEY] = config.stash.get(_STOPPED, [])
         config.workeroutput[_UNUSED_KEY] = unused.notes_of(config)
         return
@@ -217,7 +200,8 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
 
 def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
     """Whether anything was found, or the mock was started and never called."""
-    if any(part["findings"] or part.get("unlistedHosts") for part in parts):
+    found = [each for part in parts for each in part["findings"] if each["severity"] != "habit"]  # Reproduced quirks.
+    if found or any(part.get("unlistedHosts") or part.get("strictFailures") for part in parts):
         return True
     if _LOST_PART in parts:
         return False
@@ -236,8 +220,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         tests = stopped[0] if len(stopped) == 1 else f"{len(stopped)} tests, first in {stopped[0]}"
         lines.append(f"scheduler0-mock: the execution quota stopped jobs in {tests}")
         lines.append("  lift it with scheduler0_mock_execution_quota = unlimited, or execution_quota= in the marker")
-    warnings = [*config.stash.get(_WARNINGS, ()), *_host_warnings(config)]
-    lines += [f"scheduler0-mock: warning: {each}" for each in sorted(warnings)]
+    lines += [f"scheduler0-mock: warning: {each}" for each in sorted(config.stash.get(_WARNINGS, ()))]
     lines += unused.summary(config)
     if summary or lines:
         terminalreporter.write_sep("=", "scheduler0-mock")

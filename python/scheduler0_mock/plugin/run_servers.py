@@ -20,7 +20,8 @@ from ..files import real_files
 from ..receivers.threads import start_thread
 from ..server import FAULTS_VARIABLE, Server, is_ours
 from . import run_report
-from .options import EXEC, IS_RERUN, checked_api, has_gate, is_on, marked, option
+from .keys import RUNNING
+from .options import EXEC, IS_RERUN, checked_api, has_gate, is_judged, is_on, marked, option
 from .overlap import Overlap
 from .pytest_internals import expects_failure
 from .set_up import options_of_run, strict_options
@@ -38,12 +39,16 @@ class _Watch:
     names: Optional[set[str]] = None
     #: Whether the server keeps one report over all its worlds, those of tests included.
     has_report: bool = False
+    #: Whether anything but the tests' own worlds is in use. Only then does each test have to ask for findings.
+    is_shared: bool = True
 
 
 def servers_of(config: pytest.Config) -> "RunServers":
     if _SERVERS not in config.stash:
         config.stash[_SERVERS] = RunServers(config)
         config.pluginmanager.register(config.stash[_SERVERS])
+        if RUNNING in config.stash:
+            config.stash[_SERVERS].pytest_runtest_setup(config.stash[RUNNING])
     return config.stash[_SERVERS]
 
 
@@ -117,12 +122,14 @@ class RunServers:
         watch = self._watches[server] = _Watch(({"default"} if is_of_exec else set()) if is_shared else None)
         if server is self.own and is_ours(server):
             server._control("PUT", "report" + query(api=checked_api(self._config)))
-            watch.has_report = True
+            watch.has_report, watch.is_shared = True, has_gate(self._config)
         self._take(server, watch)
 
     def used(self, server: Server, world: str) -> None:
         self.started(server)
         watch = self._watches.get(server)
+        if watch:
+            watch.is_shared = True
         if watch and watch.names is not None and world not in watch.names:
             watch.names.add(world)
             self._take(server, _Watch({world}))
@@ -166,7 +173,8 @@ class RunServers:
 
     def _take_all(self) -> list[Any]:
         for server, watch in list(self._watches.items()):
-            self._take(server, watch)
+            if watch.is_shared or self._gate and self._gate.get("strict"):
+                self._take(server, watch)
         findings, self._unchecked = self._unchecked, []
         return findings
 
@@ -180,12 +188,12 @@ class RunServers:
         if is_rerun and not self._is_rerun:
             self._take_all()
         self._is_rerun, self._gate = is_rerun, None
-        if is_rerun or not (has_gate(self._config) or item.get_closest_marker("scheduler0_mock")):
+        if is_rerun or not (is_judged(self._config) or item.get_closest_marker("scheduler0_mock")):
             return
         with suppress(pytest.fail.Exception):  # The fixture reports a wrong marker.
             gate = strict_options(self._config, marked(item))
             self._expects_failure = expects_failure(item)
-            if has_gate(self._config):
+            if is_judged(self._config):
                 self._gate = gate
             elif gate.get("strict"):
                 self._take_all()  # Findings of earlier, non-strict tests must not fail this one.

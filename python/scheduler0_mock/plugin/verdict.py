@@ -8,12 +8,20 @@ from typing import Any
 import pytest
 
 from ..errors import MockError
+from ..forwarding import RECEIVERS
+from ..printing import encodable
 from ..world import start_call
 from . import run_report, unused
 from .options import fail
 from .own_world import OwnWorld
 from .pytest_internals import expects_failure
 from .strict import fail_on
+
+
+def _failed_assertions(url: str) -> list[dict[str, Any]]:
+    errors = RECEIVERS[url].errors if url in RECEIVERS else []
+    texts = {f"{type(each).__name__}: {each}"[:1000]: None for each in errors if isinstance(each, AssertionError)}
+    return [{"text": encodable(text), "isAssertion": True} for text in texts]
 
 
 class Verdict:
@@ -26,7 +34,7 @@ class Verdict:
         self.has_failed = False
         self._item = item
         self._collects_reports = collects_reports
-        #: The findings in the strict worlds that, according to the server, fail the test.
+        #: The findings that, according to the server, fail the test.
         self._forbidden: list[Any] = []
         #: The causes of the findings that have already failed the test.
         self._reported: set[str] = set()
@@ -34,21 +42,25 @@ class Verdict:
     def check(self, worlds: Iterable[OwnWorld]) -> None:
         """Fails a test that has passed if its worlds have a finding that its options forbid."""
         self.has_passed = True
-        try:
-            for own in worlds:
+        for own in worlds:
+            try:
                 self.judge(own)
-        except MockError as error:
-            fail(error)
+            except MockError as error:
+                if own.is_strict:  # Any other test may have ended its server or its world.
+                    fail(error)
         self.fail_on_new_findings()
 
     def judge(self, own: OwnWorld, is_last: bool = False) -> None:
-        """Fetches and keeps a strict world's forbidden findings.
+        """Fetches and keeps a world's forbidden findings.
 
         Unused set-up is judged last, because a fixture's teardown may still use it.
         """
-        if own.is_strict and own.saved_report is None:
+        if (own.is_strict or own.is_in_reports) and own.saved_report is None:
             continues = not (is_last and self._is_success)
-            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues}
+            facts = {
+                "outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues,
+                "handlerErrors": _failed_assertions(own.world.url),
+            }
             verdict = own.world.call("POST", "test/verdict", facts)
             self._forbidden += verdict["findings"]
             unused.note(self._item, verdict.get("unused", []))
@@ -56,7 +68,7 @@ class Verdict:
     def start_end(self, own: OwnWorld, keep: bool) -> Callable[[], Any]:
         """Sends the request that ends a world's test, and returns the function that waits for its report.
 
-        The response also has the unused set-up, so that a test which is not strict needs no request for a verdict.
+        The response also has any unused set-up that no verdict has covered.
         """
         wait = start_call(
             own.world, "DELETE", "test?keep=true" if keep else "test", on_headers=partial(self._note_quota, own),
@@ -81,9 +93,9 @@ class Verdict:
 
     def save_report(self, own: OwnWorld) -> None:
         """Fetches a world's findings and report now, because the test is about to stop the server."""
-        if self._has_report(own) and own.saved_report is None:
-            with suppress(MockError):  # The lost report is noted when the test ends.
-                self.judge(own)
+        with suppress(MockError):  # The lost report is noted when the test ends.
+            self.judge(own)
+            if self._has_report(own) and own.saved_report is None:
                 own.saved_report = own.world.call("GET", "test")
 
     def add_report(self, report: Any) -> None:

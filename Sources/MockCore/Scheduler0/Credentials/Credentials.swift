@@ -82,7 +82,7 @@ enum Credentials {
     private static func scopes(_ words: [String], _ request: Request) throws -> [Scope] {
         if words.contains(Scope.admin.rawValue), !request.caller.may(.admin) { throw Problem.adminGrantRefused }
         if words.isEmpty {
-            guard request.apiLevel == .v1_0 else { throw Problem.scopesMissing }
+            guard request.apiLevel == .v1_0 || request.assumesLevel else { throw Problem.scopesMissing }
             try request.api.refuse(.scopesRequired, .scopesMissing, at: "/scopes")
             return [.read, .write, .execute]
         }

@@ -100,7 +100,10 @@ struct JobRules {
             noteSecondsFirst(text)
         }
         let isDocumentedSyntax = (try? api.quirks.subtracting([.cronLibrarySyntax]).cronSpec(text)) != nil
-        if isSent, isDocumentedSyntax != (spec != nil) { api.markTriggered(.cronLibrarySyntax) }
+        if isSent, isDocumentedSyntax != (spec != nil) {
+            let message = "spec `\(text)`: the real server \(spec == nil ? "rejects" : "accepts") this spelling"
+            _ = api.isOnElseReport(.cronLibrarySyntax, when: .always, at: place, message)
+        }
         if spec == nil { throw Problem.jobSpecInvalid(text) }
     }
 
@@ -119,6 +122,12 @@ struct JobRules {
 
     private func compare(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) throws {
         if onRealServer == spec { return }
+        try api.differences.excusing(as: api.quirkState.promptSpecs.contains(text) ? .usual : nil) {
+            try report(text, spec, onRealServer, at: place)
+        }
+    }
+
+    private func report(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) throws {
         guard let onRealServer else { return try api.refuse(.cronSecondsFirst, .jobSpecInvalid(text), at: place) }
         let fields = zip(CronField.allCases, text.split(separator: " ")).map { "\($0.rawValue) \($1)" }
         let reading = "spec `\(text)`: the real server reads seconds first (\(fields.joined(separator: ", ")))"

@@ -151,7 +151,7 @@ enum Jobs {
             _ = request.api.isOnElseReport(.localJobsLogFirstRun, Executions.localJobDifference)
             if try !planner.isLocal(executor: values.executorID) { try planner.leftLocalExecutor(job: id) }
         }
-        try planner.planChanged(job: id)
+        try planner.planChanged(job: id, throughAPI: request.isSubjectToFaults)
         let isMoved = (updated.endDate, updated.timezone) != (stored.endDate, stored.timezone)
         if isResumed || isMoved && updated.status == .active {
             try ScheduleWarnings(api: request.api).report(endOf: updated, request.db)

@@ -144,9 +144,9 @@ extension Scheduler0 {
                 throw route.handlerReadsAccount && markTriggered(.missingAccountIsServerError)
                     ? Problem.accountMissing : .accountHeaderInvalid
             }
-            return AccountContext(id: id, apiLevel: options.apiLevel, exists: false)
+            return AccountContext(id: id, apiLevel: nil, exists: false)
         }
-        return AccountContext(id: id, apiLevel: level ?? options.apiLevel)
+        return AccountContext(id: id, apiLevel: level)
     }
 
     /// Runs a handler in one transaction. A successful write advances the Raft index.

@@ -29,12 +29,14 @@ struct Request {
     }
 
     var apiLevel: APILevel { account?.apiLevel ?? api.options.apiLevel }
+    var assumesLevel: Bool { account?.apiLevel == nil && api.options.assumesLevel }
 }
 
 /// The ID and API level of the account that a request is for.
 struct AccountContext: Hashable {
     let id: Int64
-    let apiLevel: APILevel
+    /// The account's own level, which overrides the world's.
+    let apiLevel: APILevel?
     /// This can be false only under `unknown-accounts-unchecked`.
     var exists = true
 }

@@ -19,9 +19,10 @@ extension Scheduler0 {
         _ = isOnElseReport(quirk, realBehaviour())
     }
 
-    /// Reports what no profile reproduces, unless the quirk was disabled by name.
+    /// Reports what the real server will do later, or what no profile reproduces, unless the quirk was disabled by name.
     func warn(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: String) {
-        _ = differences.isOnElseReport(quirk, of: [], when: .taken, at: pointer) { realBehaviour }
+        let isReproduced = quirk.treatment == .reproduced && quirks.contains(quirk)
+        differences.note(quirk, isReproduced: isReproduced, when: .taken, at: pointer) { realBehaviour }
     }
 
     /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.

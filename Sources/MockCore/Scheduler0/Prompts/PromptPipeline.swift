@@ -52,7 +52,7 @@ struct PromptPipeline {
         if let problem { throw problem }
         // If the classifier is down, the prompt is accepted unclassified. Read in source: server-behaviour 10.1, row 8.
         let classifies = body.isEnglish && request.fault(.classifier) == nil
-        let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
+        let engine = PromptEngine(classifiesFirst: classifies && classifiesFirst)
         let explain = request.call.header("X-Mock-Explain") == "1"
         let scripted = request.api.prompts.outcome(body.prompt, timezone: body.timezone, in: request.api.engine)
         switch try scripted ?? engine.generate(body, now: now(), explain: explain) {
@@ -92,6 +92,12 @@ struct PromptPipeline {
         return .failure(.string(message), status: 500)
     }
 
+    private var classifiesFirst: Bool {
+        let isUnderAI = request.operation.id != Prompts.oldOperation
+        return request.apiLevel == .v1_2
+            || isUnderAI && request.assumesLevel && request.api.options.assumesNewAI
+    }
+
     private var isPlatforms: Bool { models.first?.provider == "platform" }
     /// The provider that responses and the log name. Observed: observed 9 (F8).
     private var provider: String {
@@ -129,7 +135,7 @@ struct PromptPipeline {
     /// Reports a difference if the mock's classifier, which level 1.0 skips, would have rejected the prompt. Only clients
     /// of level 1.2 use the routes under `/ai`, and at that level the classifier runs first.
     private func reportSkippedClassifier(_ body: PromptBody) {
-        guard request.apiLevel == .v1_0, request.operation.id != Prompts.oldOperation else { return }
+        guard !classifiesFirst, request.operation.id != Prompts.oldOperation else { return }
         let classified = PromptEngine.classified(body.prompt)
         guard classified.decision != "allow" else { return }
         request.api.differences.note(Difference.apiLevel, .status(422)) {

@@ -15,6 +15,7 @@ enum PromptScheduling {
         switch try pipeline.run(body) {
         case .refused(let response): return response
         case .answered(let configurations, let classified):
+            request.api.quirkState.note(configurations)
             do {
                 var members = try create(configurations.map(\.json), destination, body, request)
                 if let classified { members = JSONObject([(key: "classification", value: classified.json)] + members) }

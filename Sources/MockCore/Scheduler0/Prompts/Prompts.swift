@@ -20,6 +20,7 @@ enum Prompts {
         case .refused(let response): return response
         case .answered(let jobs, let classified):
             let asList = isOldPath && request.apiLevel == .v1_0
+            if asList { request.api.quirkState.note(jobs) }
             if asList, !request.call.isFromContractSuite { request.api.shared.hints.append(levelHint) }
             var response = HTTPResponse.success(
                 asList ? pipeline.list(jobs, body) : pipeline.object(jobs, classified, body))

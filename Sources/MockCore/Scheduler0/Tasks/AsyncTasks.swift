@@ -17,6 +17,9 @@ enum AsyncTasks {
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
         if task.service == createJob { request.api.markTriggered(.tasksEchoJobs) }
+        if task.state.hasEnded, request.now >= (task.dateModified ?? task.dateCreated) + .seconds(1) {
+            request.api.quirkState.taskEvents[task.id] = nil
+        }
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil

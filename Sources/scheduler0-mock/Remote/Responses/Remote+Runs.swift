@@ -30,7 +30,6 @@ extension Remote {
         let state: String
         let reason: String?
         let deliveries: [Int64]
-        let hint: String?
 
         init(from field: ResponseField) throws {
             fields = try field.object()
@@ -38,7 +37,6 @@ extension Remote {
             state = try field.required("state")
             reason = try field.optional("reason")
             deliveries = try field.required("deliveries")
-            hint = try field.optional("hint")
         }
     }
 

@@ -20,7 +20,6 @@ extension Remote {
         let isInjected: Bool
         let hint: String?
         let redirect: String?
-        let repeatsKey: Bool
         let isUndone: Bool
         let milliseconds: Double
         /// Only `GET deliveries/{id}` includes this.
@@ -41,7 +40,6 @@ extension Remote {
             isInjected = try field.optional("injected") ?? false
             hint = try field.optional("hint")
             redirect = try field.optional("redirect")
-            repeatsKey = try field.optional("repeatsKey") ?? false
             isUndone = try field.optional("undone") ?? false
             milliseconds = try field.required("milliseconds")
             response = try field.optional("answer")
@@ -52,11 +50,7 @@ extension Remote {
         var faultSuffix: String { fault.map { ", fault \($0)" } ?? "" }
 
         /// Why the handler may not have done its work, even if the webhook has succeeded.
-        var remark: String? {
-            let key = repeatsKey ? "sent with the same lastExecutionDateTime as the run before, like a repeat" : nil
-            let parts = [key, redirect].compactMap(\.self)
-            return parts.isEmpty ? nil : parts.joined(separator: ", and ")
-        }
+        var remark: String? { redirect }
     }
 
     struct WebhookResponse: ResponseValue {

@@ -62,7 +62,7 @@ enum Housekeeping: String, CaseIterable {
         // Months count from the account's creation, or from this reset if it was moved. Skipped months get no reset.
         let first = created.flatMap { $0.month(around: now).start == now ? $0 : nil } ?? now
         let next = first.month(around: api.engine.clock.latest).end
-        let new = try quota.monthly(account: account)
+        let new = max(left, try quota.monthly(account: account))
         api.quirkState.fewerExecutions.add(new - left, account: account, because: .executionsNeverRenewed)
         try db.run(
             "UPDATE accounts SET execution_count = ?, count_modified = ?, next_reset_date = ? WHERE id = ?",

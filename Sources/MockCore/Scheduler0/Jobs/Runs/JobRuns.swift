@@ -247,12 +247,7 @@ final class JobRuns: JobSource {
         }
         let previous = try runs.map(ManualRuns(api: api, db: db).previous)
         let body = Payload.body(of: try zip(runs, previous).map(payload))
-        var delivery = WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
-        for (run, previous) in zip(runs, previous) where previous.sharesInstant {
-            guard let at = previous.at else { continue }
-            delivery.repeatedKeys.append((run.jobID, try job(of: run)?.text(ofRun: at) ?? at.rfc3339()))
-        }
-        return delivery
+        return WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
     }
 
     private func payload(of run: Run<Job>, after previous: ManualRuns.Previous) throws -> JSON {

@@ -9,8 +9,6 @@ struct ManualRuns {
         let at: Instant?
         /// This is nil while the run is under way.
         let outcome: Outcome?
-        /// Whether it had the instant of the run before it, so that the next run repeats its key.
-        var sharesInstant = false
     }
 
     let api: Scheduler0
@@ -25,14 +23,16 @@ struct ManualRuns {
 
     func begin(_ run: Run<JobRuns.Job>) throws {
         let scheduled = try lastScheduledRun(of: run.jobID).at
-        let sharesInstant = try latestRun(of: run.jobID, since: scheduled) == run.runAt
+        // Its time is the next run's key, so it must differ from that of the run before.
+        let latest = try manualRun(of: run.jobID, after: scheduled)?.at ?? scheduled
+        let time = max(run.runAt, latest.map { $0 + .milliseconds(1) } ?? run.runAt)
         // Only a scheduled run that is under way still needs the row before it.
         try db.run(
             "DELETE FROM manual_runs WHERE job_id = ? AND (after_run IS ? OR after_run IS NOT ?)",
             [run.jobID, scheduled, run.lastRun])
         try db.run(
-            "INSERT INTO manual_runs (job_id, after_run, run_at, shares_instant) VALUES (?, ?, ?, ?)",
-            [run.jobID, scheduled, run.runAt, sharesInstant])
+            "INSERT INTO manual_runs (job_id, after_run, run_at, shares_instant) VALUES (?, ?, ?, 0)",
+            [run.jobID, scheduled, time])
     }
 
     func end(_ run: Run<JobRuns.Job>, _ outcome: Outcome) throws {
@@ -42,31 +42,18 @@ struct ManualRuns {
 
     func forget(job: Int64) throws { try db.run("DELETE FROM manual_runs WHERE job_id = ?", [job]) }
 
-    /// Says so if a manual run of the job would now have the instant of another run.
-    func hint(job: Int64) throws -> String? {
-        let scheduled = try lastScheduledRun(of: job).at
-        guard try latestRun(of: job, since: scheduled) == api.engine.clock.now else { return nil }
-        return "job \(job) has already run at this instant, so this run and the next one have the same "
-            + "lastExecutionDateTime. A handler that discards repeats takes only the first webhook with that key. "
-            + "Next time, advance the clock by a second before a manual run"
-    }
-
     private func lastScheduledRun(of job: Int64) throws -> Previous {
         let entry = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job)
         guard let entry, entry.hasBegun else { return Previous(at: entry?.lastRun, outcome: entry?.lastOutcome) }
         return Previous(at: entry.runAt, outcome: entry.failedAttempts > 0 ? .failure : nil)
     }
 
-    private func latestRun(of job: Int64, since scheduled: Instant?) throws -> Instant? {
-        try manualRun(of: job, after: scheduled)?.at ?? scheduled
-    }
-
     private func manualRun(of job: Int64, after scheduled: Instant?) throws -> Previous? {
         try db.first(
-            "SELECT run_at, state, shares_instant FROM manual_runs WHERE job_id = ? AND after_run IS ?",
+            "SELECT run_at, state FROM manual_runs WHERE job_id = ? AND after_run IS ?",
             [job, scheduled]
         ) {
-            Previous(at: $0[0], outcome: ($0[1] as Int64?).flatMap(Outcome.init(rawValue:)), sharesInstant: $0[2])
+            Previous(at: $0[0], outcome: ($0[1] as Int64?).flatMap(Outcome.init(rawValue:)))
         }
     }
 }

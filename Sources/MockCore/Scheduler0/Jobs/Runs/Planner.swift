@@ -16,7 +16,7 @@ struct Planner {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
         if api.mustHold(job) { return try api.hold([id], db) }
         guard let old = try schedules.find(job: id) else {
-            _ = try plan(new: job)
+            _ = try plan(new: job, isLoaded: true)
             return
         }
         if old.hasBegun { return }
@@ -31,7 +31,7 @@ struct Planner {
     /// Replans a job after a request has changed it. The real server neither moves a queued run nor requeues a job that
     /// has left the queue.
     /// Read in source: server-behaviour 4.4, PUT.
-    func planChanged(job id: Int64) throws {
+    func planChanged(job id: Int64, throughAPI: Bool) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
         if job.status == .active { try QuotaStops(api: api, db: db).forget(job: id) }
         if api.mustHold(job) { return try api.hold([id], db) }
@@ -48,7 +48,7 @@ struct Planner {
         let queued = old.dueAt ?? old.runAt.flatMap { $0 > now ? $0 : nil }
         guard let queued else {
             // Until its end, the job is in the real server's queue for the run that follows that end.
-            if try ends.isAwaited(of: id) || !staysIdle(job, old, next: next) { try plan(job: id) }
+            if try !throughAPI || ends.isAwaited(of: id) || !staysIdle(job, old, next: next) { try plan(job: id) }
             return
         }
         guard try keeps(queued, of: job, next: next) else { return try plan(job: id) }
@@ -97,8 +97,8 @@ struct Planner {
     }
 
     /// Plans a job that has no schedule yet. The returned job is inactive if it has already ended.
-    func plan(new job: StoredJob) throws -> StoredJob {
-        let next = firstRun(of: job)
+    func plan(new job: StoredJob, isLoaded: Bool = false) throws -> StoredJob {
+        let next = firstRun(of: job, isNew: !isLoaded)
         reportDifferences(of: job, next: next)
         if job.startDate == nil, job.lastRun == nil, job.status != .active || next == now {
             _ = api.isOnElseReport(
@@ -122,7 +122,7 @@ struct Planner {
         {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var inMock: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
-            if onRealServer != documented {
+            if onRealServer != documented, onRealServer == next || !api.quirks.contains(quirk) {
                 _ = api.isOnElseReport(quirk, "the real server runs the job first at \(onRealServer), here \(inMock)")
             }
         }
@@ -137,14 +137,24 @@ struct Planner {
             version: version, at: now, writtenAs: api.quirks.contains(.datesKeepOffset) ? job : nil)
     }
 
-    private func firstRun(of job: StoredJob) -> Instant? {
-        job.status == .active && job.dateDeleted == nil ? possibleRun(of: job) : nil
+    private func firstRun(of job: StoredJob, isNew: Bool = false) -> Instant? {
+        job.status == .active && job.dateDeleted == nil ? possibleRun(of: job, isNew: isNew) : nil
     }
 
     /// Returns the time of the job's next run, as if the job were active.
-    func possibleRun(of job: StoredJob) -> Instant? {
-        if let (quirk, onRealServer) = firstRunOnRealServer(of: job), api.quirks.contains(quirk) { return onRealServer }
-        return documentedRun(of: job)
+    func possibleRun(of job: StoredJob, isNew: Bool = false) -> Instant? {
+        guard let (quirk, onRealServer) = firstRunOnRealServer(of: job), api.quirks.contains(quirk),
+            isYetToStart(job, isNew: isNew)
+        else { return documentedRun(of: job) }
+        return onRealServer
+    }
+
+    /// Any other job counts as started: one that was loaded without a start, and one whose start is past.
+    private func isYetToStart(_ job: StoredJob, isNew: Bool) -> Bool {
+        if let start = job.startDate, start >= now { return true }
+        guard isNew else { return (try? schedules.find(job: job.id))?.runAt == job.startDate ?? job.dateCreated }
+        // A past start that only the documentation allows has the documented meaning.
+        return job.startDate == nil || api.quirks.contains(.pastDatesRefused) || !api.expects(.pastDatesRefused)
     }
 
     private func documentedRun(of job: StoredJob) -> Instant? {

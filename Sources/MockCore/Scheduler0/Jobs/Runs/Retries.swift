@@ -50,7 +50,9 @@ extension JobRuns {
         let retryMax = runs.map(\.job.retryMax).max() ?? 0
         let real = Retries(run, retryMax: retryMax, stored: attempts.current(run))
         if rules.retriesAttempts {
-            if retryMax > 0 { api.markTriggered(.retriesOfRetries) }
+            if retryMax > 0, run.attempt == 0, try !isOfContractSuite(run) {
+                api.report(.retriesOfRetries, real.difference(hasEnded: hasEnded(run.job)))
+            }
             guard real.endsAttempt else { return Retries.pause }
             guard real.hasAnotherAttempt, !(rules.runsAfterEnd && hasEnded(run.job)) else { return nil }
             // The next attempt reads the job again.

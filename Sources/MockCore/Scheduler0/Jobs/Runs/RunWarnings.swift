@@ -10,14 +10,13 @@ struct RunWarnings {
     /// Returns whether the mock makes that run too.
     @discardableResult
     func report(runOf job: Int64, afterEndAt run: Instant) throws -> Bool {
-        if api.markTriggered(.runsAfterEndDate) { return true }
         let sentence = "the real server runs job \(job) once more after its endDate, at \(run)"
         let standing = StandingWarnings(api: api, db: db)
         if api.quirkState.warnedJobs[.runsAfterEndDate]?[job]?.deadline != run {
             try standing.withdraw(.runsAfterEndDate, of: job)
         }
         standing.give(.runsAfterEndDate, .init(sentence: sentence, deadline: run), of: job)
-        return false
+        return api.markTriggered(.runsAfterEndDate)
     }
 
     func report(changeOf old: StoredJob, to new: StoredJob) throws {

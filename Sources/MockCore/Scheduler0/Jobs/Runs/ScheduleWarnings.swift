@@ -45,7 +45,7 @@ struct ScheduleWarnings {
         }
         // An end beyond the horizon stands for "never". The other quirks change the runs, and have their own warning.
         guard let end = job.endDate, end < api.engine.clock.now + Self.horizon,
-            !api.quirks.contains(.runsAfterEndDate), !job.createdBy.hasPrefix(JobRuns.suitesAuthor),
+            !job.createdBy.hasPrefix(JobRuns.suitesAuthor),
             ![.zuluDatesAreLocal, .cronSecondsFirst, .idleJobsStayIdle].contains(where: api.differences.hasNoted),
             let late = planner.lateRun(of: job), try !planner.isLocal(executor: job.executorID)
         else { return }
