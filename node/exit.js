@@ -49,4 +49,4 @@ function setExitCode() {
   process.exitCode ||= 1;
 }
 
-module.exports = { closeAtExit, closeIfOpen, failProcess, judgeAtExit };
+module.exports = { closeAtExit, closeIfOpen, failProcess, judgeAtExit, setExitCode };

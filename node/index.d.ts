@@ -4,9 +4,15 @@ import type { RequestListener } from "node:http";
  * Creates a world for a `node:test` test and deletes it at the end. If the test fails, it prints what happened there.
  * The world of a suite's `before` lasts until you close it, or until the process ends.
  */
-export function newWorld(t: TestContext | SuiteContext, options?: Options): Promise<World>;
+export function newWorld(t: TestContext | SuiteContext | VitestContext, options?: Options): Promise<World>;
 /** Creates a world under another test runner. Close it yourself, or declare it with `await using`. */
 export function newWorld(options?: Options): Promise<World>;
+
+/** What the package uses of a Vitest test's context. */
+export interface VitestContext {
+  task: object;
+  onTestFinished(hook: () => Promise<void>): void;
+}
 
 /** Runs `body` in a new world under any test runner. If it throws, prints what happened in the world. */
 export function withWorld<T>(body: (world: World) => T | Promise<T>, options?: Options): Promise<T>;

@@ -3,19 +3,25 @@
 const process = require("node:process");
 const { begin } = require("./begin.js");
 const { Ending } = require("./ending.js");
-const { closeAtExit, judgeAtExit } = require("./exit.js");
+const { closeAtExit, judgeAtExit, setExitCode } = require("./exit.js");
 const { canReadRunner, followRunner, runningTest, testFiles } = require("./jest-and-mocha.js");
 const { describePlace } = require("./names.js");
-const { closeWithTest, describeContext, isContext, judgeWithTest, watchTest } = require("./node-test.js");
+const { closeWithTest, describeContext, isContext, isRoot, judgeWithTest, watchTest } = require("./node-test.js");
 const { canReadTests, watchAllTests, watchCallersSkip } = require("./node-test-internals.js");
 const { ownFrames } = require("./sweep.js");
 const { MockError } = require("./transport.js");
+const { closeWithVitestTest, describeVitestTest, isVitestContext } = require("./vitest.js");
 
 /** @type {typeof import("./index.d.ts").newWorld} */
 async function newWorld(first, second) {
+  if (isVitestContext(first)) {
+    const { world, ending } = await open(undefined, { name: describeVitestTest(first).name, ...second });
+    closeWithVitestTest(first, ending);
+    return world;
+  }
   const context = isContext(first) ? first : undefined;
   if (!context && first && second) {
-    throw new TypeError("the first of newWorld's two arguments must be a context of node:test");
+    throw new TypeError("the first of newWorld's two arguments must be a context of node:test or Vitest");
   }
   const { world, sweep } = await open(context, context ? second : first ?? second);
   // Only a test's own context tells of a failure without the runner's internals.
@@ -52,7 +58,15 @@ async function open(context, { name, ...options } = {}) {
   const known = context ? describeContext(context) : running?.identity;
   const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? describePlace(), options);
   const ending = new Ending(world, handlers, hasChecks);
-  world.close = ({ failed } = {}) => ending.close(failed);
+  world.close = ({ failed } = {}) =>
+    ending.close(failed).catch((error) => {
+      // Node 22 reports an error in a suite's `after`, and exits 0 all the same.
+      if (isOfSuite()) setExitCode();
+      throw error;
+    });
+  function isOfSuite() {
+    return !ending.endsWithTest && (context ? !context.after || isRoot(context) : !running?.test);
+  }
   world.attach = (t) => {
     judgeWithTest(t, ending);
     watchTest(t, sweep);

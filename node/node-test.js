@@ -147,4 +147,4 @@ function exactly(text) {
   return `^${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/\p{Cc}/gu, code)}$`;
 }
 
-module.exports = { closeWithTest, describeContext, isContext, judgeWithTest, watchTest };
+module.exports = { closeWithTest, describeContext, isContext, isRoot, judgeWithTest, watchTest };

@@ -31,8 +31,10 @@ export class Client {
     this.#timeoutMs = timeoutMs;
   }
 
-  async getJob(id) {
-    return decodeJob(await this.#call("GET", `/jobs/${encodeURIComponent(id)}`));
+  /** `accountId` applies to this call alone. */
+  async getJob(id, { accountId } = {}) {
+    const headers = accountId ? { ...this.#headers, "X-Account-ID": accountId } : this.#headers;
+    return decodeJob(await this.#call("GET", `/jobs/${encodeURIComponent(id)}`, undefined, headers));
   }
 
   /** Reads every page. A filter is, for example, `{ projectId: 123 }`. */
@@ -49,7 +51,7 @@ export class Client {
 
   /** Returns the IDs of the new jobs. If the server has run the task twice, they are those of the second run. */
   async createJobs(jobs) {
-    const task = await this.#awaitTask(await this.#call("POST", "/jobs", jobs));
+    const task = await this.#awaitTask(await this.#call("POST", "/jobs", jobs.map(encodeJob)));
     if (task.state === FAILED) throw new TaskError(`the jobs were not created: ${task.output}`);
     const output = JSON.parse(task.output);
     return Array.isArray(output) ? output.map((job) => job.id) : output.data;
@@ -66,12 +68,12 @@ export class Client {
   }
 
   /** Returns the response's `data`. Only a read is repeated, because a write that seems lost may have been done. */
-  async #call(method, path, body) {
+  async #call(method, path, body, login = this.#headers) {
     for (let attempt = 1;; attempt++) {
       const mayRepeat = method === "GET" && attempt < MAX_ATTEMPTS;
       let response;
       try {
-        response = await this.#send(method, this.#url + path, body);
+        response = await this.#send(method, this.#url + path, body, login);
       } catch (error) {
         // fetch throws a TypeError if the connection fails, for example because the server had closed it.
         if (mayRepeat && error instanceof TypeError) continue;
@@ -86,10 +88,10 @@ export class Client {
   }
 
   /** Follows a follower's redirect itself, because fetch would repeat a POST as a GET. */
-  async #send(method, url, body) {
+  async #send(method, url, body, login) {
     const options = {
       method,
-      headers: body ? { ...this.#headers, "Content-Type": "application/json" } : this.#headers,
+      headers: body ? { ...login, "Content-Type": "application/json" } : login,
       body: body && JSON.stringify(body),
       redirect: "manual",
       signal: AbortSignal.timeout(this.#timeoutMs),
@@ -109,6 +111,15 @@ export class Client {
 function pauseMs(retryAfter, attempt) {
   const asked = /^\d+$/.test(retryAfter) ? retryAfter * 1000 : Date.parse(retryAfter) - Date.now();
   return Number.isNaN(asked) ? 100 * 2 ** attempt : Math.max(0, asked);
+}
+
+/** The real server reads `Z` as the job's time zone, so a `Date` is written with that zone's offset. */
+function encodeJob(job) {
+  if (!(job.startDate instanceof Date)) return job;
+  const local = job.startDate.toLocaleString("sv", { timeZone: job.timezone }).replace(" ", "T");
+  const zone = job.startDate.toLocaleString("en", { timeZone: job.timezone, timeZoneName: "longOffset" });
+  const offset = zone.split("GMT")[1] || "+00:00";
+  return { ...job, startDate: local + offset };
 }
 
 /** Unknown fields are kept. */

@@ -73,8 +73,8 @@ test("a gateway's page is an error with its status", async (t) => {
 });
 
 test("the timeout covers a slow body", async (t) => {
-  const { world, client } = await setUp(t, {}, { timeoutMs: 1000 });
-  await world.fault("drip", { bytes: 16, delay: "1s" });
+  const { world, client } = await setUp(t, {}, { timeoutMs: 500 });
+  await world.fault("drip", { bytes: 16, delay: "200ms" });
   await assert.rejects(client.listJobs(), { name: /TimeoutError|AbortError/ });
 });
 
@@ -107,4 +107,19 @@ test("a new field is accepted", async (t) => {
   const { world, client } = await setUp(t, { seed: { extends: "full" } });
   await world.fault("new-field");
   await world.checkDecoded(await client.listJobs());
+});
+
+test("a date is sent with its offset", async (t) => {
+  const { world, client } = await setUp(t);
+  const startDate = new Date("2026-01-02T00:00:00Z");
+  await client.createJobs([{ ...JOB, timezone: "Asia/Tokyo", startDate }]);
+  const { requests: [{ id }] } = await world.call("GET", "requests?method=POST");
+  const [sent] = (await world.call("GET", `requests/${id}`)).request.body;
+  assert.deepEqual(new Date(sent.startDate), startDate);
+});
+
+test("another account applies to one call", async (t) => {
+  const { client } = await setUp(t);
+  await assert.rejects(client.getJob(1, { accountId: "456" }), { status: 401 });
+  assert.deepEqual(await client.listJobs(), []);
 });

@@ -2,7 +2,7 @@ package typealias Header = (name: String, value: String)
 
 /// Headers in the order in which they were sent. Names are compared without case.
 ///
-/// An array of pairs, because that is what the released APIs of `Sockets` and `OpenAPIContract` take.
+/// An array of pairs, which is what `Sockets` and `OpenAPIContract` take.
 package typealias Headers = [Header]
 
 extension Headers {

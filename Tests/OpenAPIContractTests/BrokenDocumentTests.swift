@@ -11,8 +11,8 @@ import WireJSON
         ("{}", "#/openapi", "must be a version"),
         (#"{"swagger":"2.0"}"#, "#/openapi", "Swagger 2.0, which is not supported"),
         (#"{"openapi":3.1}"#, "#/openapi", "must be a version"),
-        (#"{"openapi":"2.0"}"#, "#/openapi", "version 2.0 is not 3.0.x or 3.1.x"),
-        (#"{"openapi":"3.2.0"}"#, "#/openapi", "version 3.2.0 is not 3.0.x or 3.1.x"),
+        (#"{"openapi":"2.0"}"#, "#/openapi", "version 2.0 is not 3.0.x, 3.1.x or 3.2.x"),
+        (#"{"openapi":"3.3.0"}"#, "#/openapi", "version 3.3.0 is not 3.0.x, 3.1.x or 3.2.x"),
         (#"{"openapi":"3.1.0","paths":{}}"#, "#", "info is missing"),
         (#"{"openapi":"3.1.0","info":{"title":"","version":""}}"#, "#", "paths is missing"),
         (

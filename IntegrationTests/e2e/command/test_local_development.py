@@ -80,8 +80,8 @@ def test_the_guides_commands_work(scheduler0_mock, app, tmp_path):
 
 
 def test_the_guides_webhook_is_the_one_sent(app):
-    with Server(now="2026-01-01", forward_to=app.url) as server:
-        add_jobs(server.world())
+    with Server(now="2026-01-01", forward_to=app.url, profile="realistic") as server:
+        add_jobs(server.world(), startDate="2026-01-01T09:30:00Z")
         server.world().advance(days=1)
     path, headers, body, _ = app.calls[0]
     head, shown = blocks("http", "webhooks.md")[0].split("\n\n")

@@ -9,14 +9,14 @@ PAGE = (ROOT / "docs/sdk.md").read_text()
 
 def pytest_commands():
     commands = re.findall(r"- run: ((?:SCHEDULER0_MOCK_FAULTS=.*)?pytest.*)", PAGE)
-    assert len(commands) == 3
+    assert len(commands) == 2
     return commands
 
 
 def exec_scripts(tests):
     """A shell script for each command under "Other languages", with its set-up, that runs the command `tests`."""
     lines = re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL)[-1].replace("go test ./...", tests).splitlines()
-    assert [tests in line for line in lines] == [False, False, True, True, True]
+    assert [tests in line for line in lines] == [False, False, True, True]
     return ["\n".join([*lines[:2], command]) for command in lines[2:]]
 
 

@@ -70,6 +70,10 @@ struct HARReader {
             return HAREntry(pointer: entry.pointer, exchange: RecordedExchange(method: method, url: url, status: nil))
         }
         let parts = URLParts(url)
+        if method == "CONNECT" {
+            let exchange = RecordedExchange(method: method, url: url, status: nil)
+            return HAREntry(pointer: entry.pointer, exchange: exchange, skipReason: "a proxy's tunnel")
+        }
         if let scheme = Self.schemeBesideHTTP(parts) {
             let exchange = RecordedExchange(method: method, url: url, status: nil)
             return HAREntry(pointer: entry.pointer, exchange: exchange, skipReason: "no HTTP: \(scheme)")
@@ -111,6 +115,7 @@ struct HARReader {
         guard exchange.status != nil else { return "no response was recorded" }
         // The API has no conditional requests, and a browser records the body that it had stored.
         if exchange.status == 304 { return "a cache confirmed its copy (304)" }
+        if exchange.responseHeaders["Non-Authoritative-Reason"] != nil { return "a browser's own redirect" }
         // The mock sets this header on a response that an injected fault has changed.
         if exchange.responseHeaders["X-Mock-Fault"] != nil {
             return "the response was changed by an injected fault"
@@ -145,7 +150,9 @@ struct HARReader {
     private func requestBody(_ request: HARValue) throws(HARError) -> RecordedBody {
         let data = request.member("postData")
         let text = data.member("text")
-        if text.json?.stringValue?.isEmpty == false { return try body(text, encoding: data.member("encoding")) }
+        if text.json?.stringValue?.isEmpty == false {
+            return Self.unlessCut(try body(text, encoding: data.member("encoding")))
+        }
         if data.member("params").json?.arrayValue?.isEmpty == false {
             return .unread(reason: "recorded as form parameters, not as text")
         }
@@ -156,9 +163,21 @@ struct HARReader {
         if Self.failure(of: response) != nil { return .unread(reason: "the transfer did not finish") }
         let content = response.member("content")
         let text = content.member("text")
-        if text.json?.stringValue?.isEmpty == false { return try body(text, encoding: content.member("encoding")) }
+        if text.json?.stringValue?.isEmpty == false {
+            return Self.unlessCut(try body(text, encoding: content.member("encoding")))
+        }
         let isOmitted = try hadBody(response, content) ?? (text.json?.stringValue == nil)
         return mayHaveBody && isOmitted ? .unread(reason: "not in the file") : .none
+    }
+
+    /// Firefox keeps the first MiB of a body, and does not say so. It counts bytes or UTF-16 units, and a cut character
+    /// becomes three bytes.
+    private static func unlessCut(_ body: RecordedBody) -> RecordedBody {
+        let limit = 1 << 20
+        guard body.bytes.count >= limit else { return body }
+        let isAtLimit =
+            body.bytes.count <= limit + 2 || String(decoding: body.bytes, as: UTF8.self).utf16.count == limit
+        return isAtLimit && (try? JSON.parse(body.bytes)) == nil ? .unread(reason: "cut at 1 MiB by the browser") : body
     }
 
     /// Whether a message without recorded text had a body on the wire; nil when the entry does not say.

@@ -11,7 +11,14 @@ package struct HARWriter: Sendable {
     }
 
     package func json(_ exchanges: [RecordedExchange]) -> JSON {
-        ["log": ["version": "1.2", "creator": creator, "entries": .array(exchanges.map(entry))]]
+        // Firefox and Safari open no file without a page.
+        let page: JSON = [
+            "id": "page", "title": creator["name"] ?? "", "pageTimings": [:],
+            "startedDateTime": .string((exchanges.first?.startedAt ?? .epoch).rfc3339()),
+        ]
+        return [
+            "log": ["version": "1.2", "creator": creator, "pages": [page], "entries": .array(exchanges.map(entry))]
+        ]
     }
 
     private func entry(_ exchange: RecordedExchange) -> JSON {
@@ -19,7 +26,7 @@ package struct HARWriter: Sendable {
         let mask = ExchangeMask(exchange)
         return [
             "startedDateTime": .string((exchange.startedAt ?? .epoch).rfc3339()), "time": time,
-            "request": request(exchange, mask), "response": response(exchange, mask), "cache": [:],
+            "pageref": "page", "request": request(exchange, mask), "response": response(exchange, mask), "cache": [:],
             "timings": ["send": 0, "wait": time, "receive": 0],
         ]
     }

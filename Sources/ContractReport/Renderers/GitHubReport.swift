@@ -4,6 +4,8 @@ import Scheduler0MockUserInput
 package struct GitHubReport: Sendable {
     /// GitHub shows ten annotations of each level per step. Further findings appear only in the summary.
     static let annotationLimit = 10
+    /// GitHub allows 255 characters.
+    private static let titleLimit = 250
     /// GitHub's runner cuts an annotation's message at 4,096 characters.
     private static let messageLimit = 4_000
     /// Findings shown in full in the summary, which may hold 1 MiB.
@@ -24,7 +26,9 @@ package struct GitHubReport: Sendable {
         var lines = annotations("error", contractViolations) + annotations("warning", warnings)
         let words = ReportWords(report)
         let level = words.byVerdict(failed: "error", unfinished: "warning", passed: "notice")
-        lines.append(Self.command(level, title: words.verdict, words.summary + "; " + words.coverage))
+        let title = PlainText.short(words.verdict, Self.titleLimit)
+        let message = (title == words.verdict ? "" : words.verdict + "\n") + words.summary + "; " + words.coverage
+        lines.append(Self.command(level, title: title, PlainText.short(message, Self.messageLimit)))
         return lines.joined(separator: "\n") + "\n"
     }
 

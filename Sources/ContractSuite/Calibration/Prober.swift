@@ -29,7 +29,7 @@ final class Prober {
     func needs(_ reach: Reach) throws {
         if reach == .usersExecutions, test.callers.ownsHome { return }
         guard let reason = test.permissions.objection(to: reach) else { return }
-        // Up to 0.5.0 these options ran the probe, and `--check` must still pass with the file that they wrote.
+        // A stored profile file may have a result for this probe. An inconclusive one does not fail `--check`.
         throw Calibration.Result(test.permissions.mayHarm ? .inconclusive : .notProbed, reason)
     }
 

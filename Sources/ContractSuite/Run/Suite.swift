@@ -115,6 +115,10 @@ package struct Suite: Sendable {
     ) async throws(CouldNotRun) -> Bool {
         let isAdmin = try await server.isAdmin(client)
         await session.admit(client)
+        if Task.isCancelled {
+            session.skip(scenarios, because: "the run ended early")
+            return false
+        }
         if isAdmin, scenarios.contains(where: Scenarios.createsJobs) { try await QuietWait.run(as: client, session) }
         let setup = AccountSetup(target: target, recorder: session.recorder, options: options)
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else {

@@ -30,6 +30,10 @@ package final class Store {
         let db = try Database(path: path)
         connection = db
         try DataFile.check(db, blank.schema)
+        // A copy needs pages of one size, and a file that was restored from a dump has another.
+        if try db.count("PRAGMA page_size") != Pages.size {
+            try db.script("PRAGMA journal_mode = DELETE; PRAGMA page_size = \(Pages.size); VACUUM")
+        }
         try db.useLog()
         // The cache is large because a busy world changes thousands of pages at one instant.
         try db.script("PRAGMA cache_size = -32000")

@@ -89,12 +89,13 @@ public struct OpenAPIDocument: Sendable {
         }
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count >= 2, parts[0] == "3" else {
-            throw refuse("#/openapi", "version \(text) is not 3.0.x or 3.1.x")
+            throw refuse("#/openapi", "version \(text) is not 3.0.x, 3.1.x or 3.2.x")
         }
         switch parts[1] {
         case "0": return (text, .openAPI30)
-        case "1": return (text, .jsonSchema202012)
-        default: throw refuse("#/openapi", "version \(text) is not 3.0.x or 3.1.x")
+        // The fields that 3.2 has added are listed as unknown.
+        case "1", "2": return (text, .jsonSchema202012)
+        default: throw refuse("#/openapi", "version \(text) is not 3.0.x, 3.1.x or 3.2.x")
         }
     }
 

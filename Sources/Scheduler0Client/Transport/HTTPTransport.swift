@@ -8,6 +8,8 @@ public struct HTTPTransport: Transport {
     public static let shared = HTTPTransport()
 
     static let responseLimitBytes = 64 << 20
+    /// The error for a response above that limit.
+    package static let tooLong = TransportError.unreachable(HTTPClient.tooLong(responseLimitBytes))
 
     private let client: HTTPClient
 

@@ -128,7 +128,7 @@ final class ClientExchange {
         switch (reading, answer) {
         case (.beginning, let answer?): .success(answer)
         case (.beginning, nil): .failure(.timedOut)
-        case (.whole(let limit), _): .failure(.unanswered("the answer is larger than \(limit) bytes"))
+        case (.whole(let limit), _): .failure(.unanswered(HTTPClient.tooLong(limit)))
         }
     }
 

@@ -60,6 +60,9 @@ package final class HTTPClient: Sendable {
         }
     }
 
+    /// The reason for a response above the limit of its request.
+    package static func tooLong(_ limit: Int) -> String { "the answer is larger than \(limit) bytes" }
+
     /// Why there is no response.
     package enum Failure: Error, Hashable, CustomStringConvertible {
         case timedOut

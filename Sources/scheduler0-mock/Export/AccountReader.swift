@@ -8,6 +8,9 @@ import WireJSON
 struct AccountReader: Sendable {
     /// A response without the requested data.
     struct ErrorResponse: Error {
+        /// The status that stands for a response above the client's limit.
+        static let tooLong = 0
+
         let status: Int
         let message: String
     }
@@ -91,8 +94,12 @@ struct AccountReader: Sendable {
         let label = list + (project.map { " of project \($0)" } ?? "")
         var reader = ListReader(list)
         while let offset = reader.offset {
-            let page = try await get("\(list)?limit=\(ListReader.pageSize)&offset=\(offset)&\(query)")
-            try reader.add(page)
+            do {
+                try reader.add(try await get("\(list)?limit=\(reader.pageSize)&offset=\(offset)&\(query)"))
+            } catch let response as ErrorResponse where response.status == ErrorResponse.tooLong {
+                guard reader.shrinkPages() else { throw response }
+                continue
+            }
             Standard.error.write("\(label): \(min(reader.count, reader.total)) of \(reader.total)\n")
         }
         return reader.rows
@@ -106,12 +113,15 @@ struct AccountReader: Sendable {
         do {
             response = try await (target.transport ?? HTTPTransport.shared).exchange(request, timeout: .seconds(60))
         } catch {
-            throw CommandFailure.cannotStart("\(call) got no response: \(error)")
+            let message = "\(call) got no response: \(error)"
+            if error == HTTPTransport.tooLong { throw ErrorResponse(status: ErrorResponse.tooLong, message: message) }
+            throw CommandFailure.cannotStart(message)
         }
         let exchange = RecordedExchange(
             method: "GET", url: request.url, status: response.status,
             responseHeaders: response.headers.map { .init($0.name, $0.value) })
-        let pause = RateLimit.retryAfter(of: exchange, now: WallClock().now) ?? .milliseconds(250 << attempt)
+        let asked = RateLimit.retryAfter(of: exchange, now: WallClock().now)
+        let pause = asked.flatMap { $0 > .zero ? $0 : nil } ?? .milliseconds(250 << attempt)
         if [429, 502, 503, 504].contains(response.status), attempt < Self.attempts, pause <= Self.longestPause {
             Standard.error.write("the server returned \(response.status); retrying in \(pause)\n")
             try await Task.sleep(for: pause)

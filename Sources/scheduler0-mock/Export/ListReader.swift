@@ -5,8 +5,8 @@ import WireJSON
 /// A deletion moves unread rows to earlier offsets, and `total` does not show it if a row was created as well. So pages
 /// overlap, and a page counts only if it starts the list or shares a row with the pages before it.
 struct ListReader {
-    static let pageSize = 100
-    private static let overlap = 10
+    private(set) var pageSize = 100
+    private var overlap: Int { max(1, pageSize / 10) }
     /// The reader gives up after this many consecutive pages without a new row.
     private static let idleLimit = 30
 
@@ -25,6 +25,13 @@ struct ListReader {
     /// Every row that existed from the first page to the last, and possibly others, in the order of their IDs.
     var rows: [JSON] { byID.sorted { $0.key < $1.key }.map(\.value) }
 
+    /// Halves the pages, and returns false if they cannot get smaller.
+    mutating func shrinkPages() -> Bool {
+        guard pageSize > 3 else { return false }
+        pageSize /= 2
+        return true
+    }
+
     /// Takes the `data` of the page at ``offset``.
     mutating func add(_ page: JSON) throws(CommandFailure) {
         guard let start = offset else { return }
@@ -37,10 +44,10 @@ struct ListReader {
         }
         if start == 0 || rows.contains(where: { byID[$0.number("id")] != nil }) {
             for row in rows { byID[row.number("id")] = row }
-            let isLast = rows.count < Self.pageSize && start + rows.count >= total
-            offset = isLast ? nil : start + max(rows.count - Self.overlap, rows.count / 2)
+            let isLast = rows.count < pageSize && start + rows.count >= total
+            offset = isLast ? nil : start + max(rows.count - overlap, rows.count / 2)
         } else {
-            offset = max(0, start - max(Self.pageSize / 2, earlierTotal - total))
+            offset = max(0, start - max(pageSize / 2, earlierTotal - total))
         }
         idleRequests = count > known ? 0 : idleRequests + 1
         guard offset == nil ? count >= total : idleRequests < Self.idleLimit else {

@@ -105,6 +105,7 @@ struct DifferenceList: ParsableCommand {
         ## Differences that lose jobs or data
 
         [Feature 3](quotas.md#features) raises an account's execution quota. Adding it also activates all its jobs.
+        The tables above have the advice for each of these.
 
         \(dangers)
 
@@ -146,7 +147,7 @@ struct DifferenceList: ParsableCommand {
             .finishedJobsAreRewritten: "A change during a job's last run is lost",
             .plannedRunStays: "A new startDate moves no run",
         ]
-        return titles.map { "- **\($1)** (`\($0.name)`). \($0.facts.instead)" }.joined(separator: "\n")
+        return titles.map { "- \($1) (`\($0.name)`)." }.joined(separator: "\n")
     }
 
     private static let requeueing = """

@@ -11,10 +11,10 @@ import pytest
 from ..files import real_files
 from ..receivers import threads  # noqa: F401 (imported before a fixture can patch `threading`)
 from . import hooks, shell_variables
-from .keys import TITLE, WORLDS  # noqa: F401 (both have been importable from pytest_plugin)
-from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
-    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, check_tls, choose, detect_exec,
-    environment_lines, fail, is_strict, limit_webhook_hosts, marked, option, read_run_settings,
+from .keys import WORLDS
+from .options import (
+    EXEC, MARKER, SETTINGS, add_options, check_switches, check_tls, detect_exec, environment_lines, fail,
+    limit_webhook_hosts, read_run_settings,
 )
 from .pytest_internals import add_last_finalizer
 

@@ -15,7 +15,9 @@ def ini_text(config: pytest.Config, key: str) -> str:
     The keys are registered as strings, but TOML also has lists, booleans and numbers. For those, `getini` of pytest 9
     warns or raises, so they are read from the parsed file.
     """
-    written = getattr(getattr(config, "_inicfg", {}).get(key), "value", "")
+    # pytest 9.0.0 and 9.0.1 have the table under its public name.
+    table = vars(config).get("_inicfg") or vars(config).get("inicfg") or {}
+    written = getattr(table.get(key), "value", "")
     value = config.getini(key) if isinstance(written, str) else written
     return "\n".join(map(str, value)) if isinstance(value, list) else str(value)
 
