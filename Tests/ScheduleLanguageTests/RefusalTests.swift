@@ -36,6 +36,16 @@ import Testing
         #expect(refusal.explanation.count > 10)
     }
 
+    @Test func aRefusalQuotesWordsOfAnotherScript() throws {
+        let now = try #require(Instant(rfc3339: "2026-01-14T10:30:00Z"))
+        let request = ScheduleRequest(prompt: "every day at 9am except по вторникам", now: now)
+        guard case .refused(let refusal) = schedule(request) else {
+            Issue.record("it was answered")
+            return
+        }
+        #expect(refusal.explanation.hasPrefix("'except по вторникам'"))
+    }
+
     /// Read in source: server-behaviour 10.1, check 9: 160 bytes, not characters.
     @Test func promptsEndAtTheirLimit() throws {
         let now = try #require(Instant(rfc3339: "2026-01-14T10:30:00Z"))

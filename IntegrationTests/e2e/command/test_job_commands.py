@@ -93,12 +93,12 @@ def test_a_flask_job_is_described_paused_and_resumed(scheduler0_mock, command):
 
 
 @pytest.mark.scheduler0_mock(profile="server")
-def test_a_job_that_stays_idle_names_the_quirk(scheduler0_mock, command):
+def test_resume_wakes_a_job_that_the_api_would_leave_idle(scheduler0_mock, command):
     load(scheduler0_mock, [JOB])
     command("pause", 1)
     command("advance", "3d")
-    for arguments in (["resume", 1], ["jobs"], ["jobs", 1]):
-        assert "idle-jobs-stay-idle" in command(*arguments)
+    assert command("resume", 1) == "Job 1 is active. Next run: 2026-01-04T00:00:00Z\n"
+    assert scheduler0_mock.advance(next=1).fired == 1
 
 
 def test_failed_runs_are_reported_with_their_job(program):

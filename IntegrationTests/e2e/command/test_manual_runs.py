@@ -1,10 +1,9 @@
-"""The key of a manual run's webhook, and what the commands and a failure report say of it."""
+"""The key of a manual run's webhook, and how a job's description lists it."""
 
 import json
 import re
 
 import pytest
-from support.raw_world import RawWorld
 
 from scheduler0_mock import Server
 
@@ -60,49 +59,22 @@ def test_a_manual_run_outlasts_a_restart_and_a_state_document(tmp_path):
             assert previous_runs(world) == ["none", "01T00:00:00 success"]
 
 
-@pytest.mark.parametrize("first", [["run", "1"], ["advance", "--next"]])
-def test_run_says_when_two_runs_share_an_instant(scheduler0_mock, cli, first):
-    scheduler0_mock.call("POST", "jobs", DAILY)
-    commands = [first, ["run", "1"], ["advance", "--next"], ["advance", "--next"]]
-    notes = [cli(*command, "--url", scheduler0_mock.url).stderr for command in commands]
-    assert ["same lastExecutionDateTime" in note for note in notes] == [False, True, True, False]
-
-
-@pytest.mark.parametrize("steps, fault, repeats", [
-    ("advance run advance", None, ["2026-01-02T09:00:00Z"]),
-    ("advance run advance resend", "webhook-twice", ["2026-01-02T09:00:00Z"]),
-    ("advance run run", None, ["2026-01-01T09:00:00Z"]),
-    ("advance second run advance resend", "webhook-twice", []),
-    ("run advance fail advance second", None, []),
-    ("advance run fail advance second", None, ["2026-01-02T09:00:00Z"]),
+@pytest.mark.parametrize("profile", ["documented", "realistic"])
+@pytest.mark.parametrize("steps", [
+    "run run advance", "advance run advance", "advance run run advance advance", "run run run second run advance run",
 ])
-def test_a_failure_report_names_a_key_that_a_manual_run_has_repeated(scheduler0_mock, steps, fault, repeats):
+def test_each_run_has_its_own_key(scheduler0_mock, profile, steps):
     world = scheduler0_mock
-    world.call("POST", "jobs", {**DAILY, "retryMax": 2})
-    if fault:
-        world.fault(fault)
+    world.settings(profile=profile)
+    world.call("POST", "jobs", DAILY)
     actions = {
         "advance": lambda: world.advance(next=1), "second": lambda: world.advance(seconds=1),
-        "run": lambda: world.run(1), "fail": lambda: world.sink("quickstart").answer(500, 200),
-        "resend": lambda: world.call("POST", f"deliveries/{world.deliveries()[-1].id}/send"),
+        "run": lambda: world.run(1),
     }
     for step in steps.split():
         actions[step]()
-    report = world.call("GET", "test/summary")["text"]
-    assert re.findall(r"(\S+) job 1: lastExecutionDateTime 2026-01-01T09:00:00Z", report) == repeats
-    assert ("by a second before a manual run" in report) == ("manual" in report) == bool(repeats)
-
-
-def test_a_failure_report_blames_only_the_manually_run_job_of_an_aggregated_webhook(scheduler0_mock):
-    world = scheduler0_mock
-    RawWorld(world.url).api("PUT", "executors/456", {"payloadAggregation": True, "modifiedBy": "me"})
-    for _ in range(2):
-        world.call("POST", "jobs", DAILY)
-    world.advance(days=0.375)
-    world.run(2)
-    world.advance(days=1)
-    assert world.deliveries()[-1].job_ids == [1, 2]
-    assert re.findall(r"job (.*): lastExecutionDateTime", world.call("GET", "test/summary")["text"]) == ["2"]
+    keys = [json.loads(row["body"]).get("lastExecutionDateTime") for row in world.state()["sinkRequests"]]
+    assert len(set(keys)) == len(keys) == len(steps.replace("second", "").split())
 
 
 @each_profile

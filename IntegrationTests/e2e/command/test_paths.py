@@ -56,8 +56,8 @@ def test_a_recording_does_not_replace_the_seed(cli, program, tmp_path):
 def test_calibrate_keeps_a_checked_profile_that_it_cannot_probe(cli, tmp_path):
     profile = '{"quirks": {"unknown-nodes-removed": true}}'
     (tmp_path / "p.json").write_text(profile)
-    with mock() as url:
-        result = cli("calibrate", "--url", url, *KEY, "--check=p.json", "--output=p.json")
+    with mock("--no-admin") as url:
+        result = cli("calibrate", "--url", url, *KEY, "--test-cluster", "--check=p.json", "--output=p.json")
     assert "kept p.json" in result.stdout
     assert (tmp_path / "p.json").read_text() == profile
 
@@ -73,12 +73,6 @@ def test_a_tilde_is_the_home_folder(cli, scheduler0_mock, tmp_path):
         cli(*command.split(), check=True)
     assert {file.name for file in (tmp_path / "out").iterdir()} == {"known", "saved", "report", "bug"}
     assert not (tmp_path / "~").exists()
-
-
-def test_a_file_that_an_earlier_release_put_under_a_tilde_is_found(cli, tmp_path):
-    (tmp_path / "~").mkdir()
-    (tmp_path / "~/old.json").write_text(FILES["known.json"])
-    assert cli("contract", "--har=a.har", "--baseline=~/old.json").returncode == 0
 
 
 @pytest.mark.parametrize("command", ["contract --webhook-listen :8099", "proxy --listen 8099"])

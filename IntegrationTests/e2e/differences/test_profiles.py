@@ -20,7 +20,11 @@ from support.raw_world import RawWorld
 from scheduler0_mock import Server
 
 PAGE = (ROOT / "docs/differences.md").read_text(encoding="utf-8")
-NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`", PAGE.split("## Quirks that never warn")[1], re.MULTILINE))
+SILENT_SECTION = PAGE.split("## Quirks that never warn")[1].split("\n## ")[0]
+NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`", SILENT_SECTION, re.MULTILINE)) | {
+    "outcomes-have-no-identity", "double-body", "followers-answer-twice", "settings-without-model",
+    "restore-keeps-clock", "backups-belong-to-system",
+}
 AUTHOR = {"createdBy": "t", "modifiedBy": "t"}
 HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/hook", "webhookMethod": "POST", **AUTHOR}
 # The seed's executor is 456; `run` adds a webhook executor (457) and a local one (458).

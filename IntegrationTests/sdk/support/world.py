@@ -98,7 +98,11 @@ class World:
     def new_jobs(self, *bodies, client=None):
         """Creates jobs and follows the request to its end; the rows as the task's output tells them."""
         client = client or self.api
-        task = client.get_async_task(client.batch_create_jobs(list(bodies))["data"])["data"]
+        request_id = client.batch_create_jobs(list(bodies))["data"]
+        for _ in range(3):  # Under the default profile, the third read has the output.
+            task = client.get_async_task(request_id)["data"]
+            if task.get("output"):
+                break
         assert task["state"] == 2, task
         return json.loads(task["output"])
 
