@@ -27,6 +27,7 @@ def run(arguments, options, quirks=None):
         file = pathlib.Path(scratch, "outcomes.json")
         environment = os.environ | {
             "REMINDERS_OUTCOMES": str(file), "REMINDERS_QUIRKS": json.dumps(quirks or {}), "PYTHONDONTWRITEBYTECODE": "1",
+            "SCHEDULER0_MOCK_PROFILE": "documented",
         }  # fmt: skip
         command = [PROGRAM, "exec", "--log-level", "error", "--api-level", arguments.api_level, *options, "--"]
         tests = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", str(FOLDER)]

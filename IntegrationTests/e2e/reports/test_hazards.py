@@ -19,7 +19,7 @@ OLD = [
 
 @pytest.fixture
 def world(scheduler0_mock):
-    scheduler0_mock.call("PUT", "test", {"report": True, "options": {}})
+    scheduler0_mock.call("PUT", "test", {"report": True, "options": {"acceptDifferences": ["missing-handler"]}})
     return scheduler0_mock
 
 
