@@ -32,6 +32,16 @@ def finish(world, action, **body):
     return progress(world)["backupPath"]
 
 
+def test_a_new_world_keeps_the_backups_of_earlier_ones(tmp_path):
+    contents = []
+    for jobs in range(3):
+        with Server(backup_dir=tmp_path, **FROZEN) as server:
+            server.world().load({"extends": "quickstart", "jobs": [DAILY] * jobs})
+            assert finish(server.world(), "backup") == FIRST
+        contents.append((tmp_path / FIRST).read_bytes())
+    assert [(tmp_path / f"{FIRST}{suffix}").read_bytes() for suffix in (".1", ".2", "")] == contents
+
+
 def test_only_a_reset_frees_a_name(tmp_path):
     server = Server(backup_dir=tmp_path, database=tmp_path / "world", **FROZEN)
     with server:

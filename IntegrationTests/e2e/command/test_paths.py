@@ -56,7 +56,7 @@ def test_a_recording_does_not_replace_the_seed(cli, program, tmp_path):
 def test_calibrate_keeps_a_checked_profile_that_it_cannot_probe(cli, tmp_path):
     profile = '{"quirks": {"unknown-nodes-removed": true}}'
     (tmp_path / "p.json").write_text(profile)
-    with mock("--no-admin") as url:
+    with mock(no_admin=True) as url:
         result = cli("calibrate", "--url", url, *KEY, "--test-cluster", "--check=p.json", "--output=p.json")
     assert "kept p.json" in result.stdout
     assert (tmp_path / "p.json").read_text() == profile

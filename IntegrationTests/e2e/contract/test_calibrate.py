@@ -52,7 +52,10 @@ def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options
 
 
 def test_by_default_nothing_is_spent_called_or_changed(file):
-    with mock(profile="server") as url, gateway(lambda request: request.send(url)) as front:
+    def hide_the_mock(request):
+        return request.send(url) if request.target.startswith("/api/v1/") else envelope(404, "not found")
+
+    with mock(profile="server") as url, gateway(hide_the_mock) as front:
 
         def state():
             paths = ["accounts/123/tokens", "accounts/123/execution-count", "ai/prompt-requests", "ai/settings"]

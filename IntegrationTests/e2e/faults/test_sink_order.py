@@ -90,7 +90,7 @@ def test_the_order_does_not_depend_on_other_receivers(scheduler0_mock):
         create_jobs(world, 30)
         world.fault("webhook-twice")
         world.advance(hours=1)
-    assert jobs_at_sink(world) == [*range(41, 71)] * 2
+    assert jobs_at_sink(world) == sorted([*range(41, 71)] * 2)
 
 
 @pytest.mark.parametrize("url", ["/__sink/audit", "/__sink/audit?x=1"])

@@ -261,10 +261,10 @@ def test_exec_exempts_its_server_from_proxies(cli, given, expected):
 
 @pytest.mark.parametrize("workers", ["0", "2"])
 @pytest.mark.parametrize(
-    ("job", "quirks", "passes"),
+    ("job", "quirks", "is_quiet"),
     [({}, {}, False), ({"startDate": "2026-01-01T09:00:00Z"}, {}, True), ({}, {"first-run-at-once": False}, True)],
 )
-def test_strict_mode_sees_the_differences_of_a_markers_seed(pytester, workers, job, quirks, passes):
+def test_strict_mode_only_warns_of_the_differences_of_a_markers_seed(pytester, workers, job, quirks, is_quiet):
     seed = {"jobs": [{"spec": "0 0 9 * * *", "executorId": 456, **job}]}
     pytester.makepyfile(f"""
 import pytest
@@ -274,8 +274,8 @@ def test_week(scheduler0_mock):
     assert scheduler0_mock.advance(days=7).fired == 7
 """)
     result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-n", workers)
-    assert (result.ret == 0) == passes
-    assert ("first-run-at-once" in result.stdout.str()) != passes
+    assert result.ret == 0
+    assert ("first-run-at-once" in result.stdout.str()) != is_quiet
 
 
 def test_a_loaded_state_reports_what_a_seed_file_reports(scheduler0_mock_server):

@@ -21,6 +21,7 @@ struct Backup {
     func write(_ task: StoredTask) throws {
         let path = folder.url(task.file).path
         do {
+            if task.file.hasPrefix("db-") { try folder.setAside(path) }
             try folder.prepareFile(at: path)
             let copy = try Database(path: path)
             try DataFile.check(copy, api.engine.store.schema)

@@ -32,6 +32,15 @@ struct BackupFolder {
         path.hasPrefix("/") ? URL(fileURLWithPath: path) : root.appendingPathComponent(path)
     }
 
+    /// Renames a file to `PATH.1`, or the next free number. A new world repeats the names of an earlier one's backups.
+    func setAside(_ path: String) throws {
+        var status = stat()
+        guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size > 0 else { return }
+        var number = 1
+        while lstat("\(path).\(number)", &status) == 0 { number += 1 }
+        guard rename(path, "\(path).\(number)") == 0 else { throw Failure(code: errno, action: "keep the earlier file") }
+    }
+
     /// Creates the folder and an empty file if they are missing. It makes the system calls directly, because the errors
     /// of Foundation and SQLite do not describe the cause.
     func prepareFile(at path: String) throws {
