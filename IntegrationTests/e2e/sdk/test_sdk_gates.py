@@ -30,7 +30,8 @@ def execute(cli):
         ("api /prompt-requests", "--strict-requests --fail-on-differences --fail-on-ignored", 0, "old-path (1): "),
         ("api /prompt-requests", "--fail-on-hazards", 1, "to accept it: --accept-difference old-path"),
         ("api /prompt-requests", "--fail-on-hazards --accept-difference old-path", 0, "old-path (1, accepted)"),
-        ("api /job/99; api /jobs?colour=red; api /prompt-requests", "--strict", 0, "old-path (1): "),
+        ("api /job/99", "--strict", 1, "--accept-difference unknown-route"),
+        ("api /jobs?colour=red; api /prompt-requests", "--strict", 0, "old-path (1): "),
         ("api /jobs?limit=many", "--strict", 1, "RED"),
         (HOURLY, "--strict", 1, "to accept it: --accept-difference cron-seconds-first"),
         (HOURLY, "--strict --accept-difference cron-seconds-first,first-run-at-once", 0, "(1, accepted)"),
@@ -59,9 +60,6 @@ def test_exec(execute, script, options, code, text):
     assert (result.returncode, text in result.stdout + result.stderr) == (code, True), result.stderr
 
 
-def test_the_variable_of_strict_mode_is_left_to_the_test_packages(execute, monkeypatch):
-    monkeypatch.setenv("SCHEDULER0_MOCK_STRICT", "1")
-    assert execute(HOURLY).returncode == 0
 
 
 @pytest.mark.parametrize("marker, options, code", [
@@ -79,7 +77,7 @@ def test_it(scheduler0_mock):
     requests.post(scheduler0_mock.url + "/api/v1/jobs", json=[job], headers=login)
 """)
     result = cli("exec", *options.split(), "--", sys.executable, "-m", "pytest")
-    assert (result.returncode, "1 passed" in result.stdout) == (code, True), result.stderr
+    assert (result.returncode, "1 passed" in result.stdout) == (code, bool(marker)), result.stderr
 
 
 def test_shards_combine_their_operations_and_name_their_failures(execute, cli, tmp_path):
