@@ -94,12 +94,33 @@ class DebuggingTests(InBrowser):
         expect(undo).to_be_visible()
         self.world.job("coffee", "0 0 10 * * *")
         undo.click()
-        expect(page.locator("#undo")).to_contain_text("job 2 was created")
+        expect(page.locator("#undo")).to_contain_text("POST /api/v1/jobs")
         page.get_by_role("button", name="Cancel").click()
         self.assertEqual(self.world.call("GET", "jobs")["total"], 2)
         undo.click()
         page.get_by_role("button", name="Undo everything").click()
         expect(page.locator("#jobs .job")).to_have_count(1)
+        page.get_by_role("button", name="Redo", exact=True).click()
+        expect(page.locator("#jobs .job")).to_have_count(2)
+
+    def test_undo_takes_back_a_reset(self):
+        page = self.live()
+        self.world.call("POST", "seed/reload")
+        expect(page.locator("#jobs .job")).to_have_count(0)
+        page.get_by_role("button", name="Undo", exact=True).click()
+        expect(page.locator("#jobs .job")).to_have_count(1)
+
+    def test_the_clock_keeps_its_zone_and_moves_by_months(self):
+        page = self.live()
+        zone = page.locator("#zone").input_value()
+        for _ in range(2):
+            self.world.call("POST", "jobs", {"spec": "@yearly", "timezone": "Asia/Tokyo"})
+        expect(page.locator("#jobs .job")).to_have_count(3)
+        expect(page.locator("#zone")).to_have_value(zone)
+        for text, date in [("30d", "31 January 2026"), ("in 1 month", "28 February 2026")]:
+            page.fill("#until", text)
+            page.get_by_role("button", name="Move the clock").click()
+            expect(page.locator("#date")).to_contain_text(date)
 
     def test_the_terminal_and_the_page_undo_each_others_moves(self):
         def command(*arguments):

@@ -10,6 +10,10 @@ package final class Engine {
     package var agenda = Agenda()
     package var deliveries = ActiveDeliveries()
     package var progress = Progress()
+    /// This is nil unless the current or last advance has asked for it.
+    package var tally: RunTally?
+    /// For each table, the highest ID that an undo has discarded.
+    package var usedIDs: [String: Int64] = [:]
     package var faults: Faults
     package var advance: Advance?
     package internal(set) var awaitedRuns: [AwaitedRun] = []
@@ -57,15 +61,19 @@ package final class Engine {
         let isOutermost = !db.isInsideTransaction
         let before = (
             clock: clock, progress: progress, deliveries: deliveries.mark, place: agenda.lastSequence,
-            stopped: stopped.count, awaitedRuns: awaitedRuns
+            stopped: stopped.count, awaitedRuns: awaitedRuns, tallied: tally?.uncommitted.count ?? 0
         )
         do {
             let result = try db.transaction(body)
-            if isOutermost { deliveries.release() }
+            if isOutermost {
+                deliveries.release()
+                tally?.commit()
+            }
             return result
         } catch {
             clock = before.clock
             progress = before.progress
+            tally?.uncommitted.removeSubrange(before.tallied...)
             awaitedRuns = before.awaitedRuns
             deliveries.goBack(to: before.deliveries)
             stopped.removeLast(stopped.count - before.stopped)
@@ -147,6 +155,7 @@ package final class Engine {
         advance?.isSuperseded = true
         deliveries.forgetAll()
         awaitedRuns = []
+        try reloadUsedIDs(db)
         try agenda.reload(db)
     }
 }

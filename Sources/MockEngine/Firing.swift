@@ -157,6 +157,10 @@ struct Firing<Source: JobSource> {
     /// Plans the next run, or retires a job that has none. Without an outcome, the job's last run stays unchanged.
     private func finish(_ run: Run<Source.Job>, _ outcome: Outcome?, next: Instant?) throws {
         if let outcome { engine.progress.count(outcome) }
+        if let outcome, engine.tally != nil, engine.advance != nil {
+            let name = try source.name(of: run.jobID)
+            engine.tally?.uncommitted.append((RunTally.Job(source: Source.number, number: run.jobID), name, outcome))
+        }
         let planned = source.goesOn(run) ? next : nil
         try schedules.end(
             run, next: planned, lastRun: outcome == nil ? run.lastRun : run.runAt,

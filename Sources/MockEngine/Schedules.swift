@@ -23,7 +23,7 @@ package struct Schedules {
     }
 
     /// The SQL condition for a run that has not begun.
-    static let notBegun = "attempt = 0 AND attempt_at IS NULL"
+    package static let notBegun = "attempt = 0 AND attempt_at IS NULL"
 
     private enum Column: Int, SelectedColumn {
         case dueAt, runAt, version, hasBegun, lastRun, lastState, attempt

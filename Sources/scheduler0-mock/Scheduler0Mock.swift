@@ -19,7 +19,8 @@ struct Scheduler0Mock: ParsableCommand {
             CommandGroup(
                 name: "Local development",
                 subcommands: [
-                    StatusCommand.self, JobsCommand.self, AdvanceCommand.self, UndoCommand.self, ClockCommand.self,
+                    StatusCommand.self, JobsCommand.self, AdvanceCommand.self, UndoCommand.self, RedoCommand.self,
+                    ClockCommand.self,
                     RunCommand.self, ResendCommand.self, PauseCommand.self, ResumeCommand.self, DeleteCommand.self,
                     FaultList.self, QuotaCommand.self, TailCommand.self, ResetCommand.self, SaveCommand.self,
                 ]),

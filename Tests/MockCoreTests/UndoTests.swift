@@ -46,57 +46,117 @@ struct UndoTests {
 
     private static let (pause, resume) = (#"PUT jobs/1 {"status":"inactive"}"#, #"PUT jobs/1 {"status":"active"}"#)
 
+    private static let newJob = #"POST jobs {"spec":"@daily"}"#
+
+    private func redo(_ test: TestWorld, force: Bool = false) -> HTTPResponse {
+        test.control("POST", "clock/redo", ["force": .bool(force)])
+    }
+
     @Test(arguments: [
-        ([#"POST jobs {"spec":"@daily"}"#, #"POST jobs {"spec":"@daily"}"#], "jobs 3, 4 were created"),
-        ([pause], "job 1 was changed"),
-        ([#"PUT jobs/2 {"data":"other"}"#], "job 2 was changed"),
-        (["DELETE jobs/2"], "job 2 was deleted"),
-        ([#"PUT jobs/flask:tea {"status":"inactive"}"#], "job flask:tea was changed"),
-        (["DELETE jobs/flask:tea"], "job flask:tea was deleted"),
-        ([#"POST /projects {"name":"a","description":"b","createdBy":"me"}"#], "project 124 was created"),
-        ([#"PUT /projects/123 {"description":"b","modifiedBy":"me"}"#], "project 123 was changed"),
-        ([#"POST /local-executors {"name":"a","command":"true","createdBy":"me"}"#], "executor 457 was created"),
-        ([#"POST /credentials {"scopes":["read"],"createdBy":"me"}"#], "credential 2 was created"),
-        ([#"PUT settings {"executionQuota":"unlimited"}"#], "the settings were changed"),
-        ([#"PUT sinks/a {"answers":[{"status":500}]}"#], "script of sink a was created"),
-        ([#"PUT executors/456/outcomes {"then":"failure"}"#], "script of executor 456 was created"),
-        (
-            ["PUT faults/slow {}", "DELETE faults/webhook-status"],
-            "fault slow was switched on; fault webhook-status was switched off"
-        ),
-        ([#"PUT faults/webhook-status {"times":2}"#], "fault webhook-status was changed"),
-        (
-            [
-                #"PUT tasks {"mode":"manual"}"#,
-                #"POST /jobs [{"projectId":123,"timezone":"UTC","spec":"@daily","createdBy":"me"}]"#,
-            ],
-            "unfinished task 1 was created; the pace of tasks was changed"
-        ),
+        ([newJob, newJob], "POST /__admin/jobs (2 times)"),
+        ([pause, resume, "DELETE jobs/2"], "PUT /__admin/jobs/1 (2 times), DELETE /__admin/jobs/2"),
+        ([#"PUT /projects/123 {"description":"b","modifiedBy":"me"}"#], "PUT /api/v1/projects/123"),
+        (["PUT faults/slow {}", "DELETE faults/slow"], "PUT /__admin/faults/slow, DELETE /__admin/faults/slow"),
     ])
-    func aLaterChangeIsNamedAndNeedsForce(requests: [String], changes: String) throws {
+    func aLaterWriteIsNamedAndNeedsForce(requests: [String], writes: String) throws {
         let test = try world()
         let before = test.control("GET", "state").json
         try move(test, by: "P1D")
         try send(requests, in: test)
         let refusal = undo(test)
-        #expect(
-            refusal.status == 412 && refusal.json["error"] == .string("an undo would discard these changes: \(changes)")
-        )
+        #expect(refusal.status == 412)
+        #expect(refusal.json["error"] == .string("an undo would discard these writes: \(writes)"))
         #expect(undo(test, force: true).status == 200)
         #expect(test.control("GET", "state").json == before)
     }
 
-    @Test(arguments: [
-        [pause, resume], ["PUT faults/slow {}", "DELETE faults/slow"],
-        [#"POST jobs {"spec":"@daily"}"#, "DELETE jobs/3"],
-        ["GET /jobs", "POST jobs/flask:tea/run"], [#"PUT clock {"mode":"frozen","now":"2026-01-01"}"#],
-        ["PUT snapshots/mine"],
-    ])
-    func whatLeavesNoChangeNeedsNoForce(_ requests: [String]) throws {
+    @Test func aRefusedWriteNeedsNoForce() throws {
         let test = try world()
         try move(test, by: "P1D")
-        try send(requests, in: test)
+        #expect([test.control("DELETE", "jobs/99").status, test.call("POST", "/projects", [:]).status] == [404, 400])
         #expect(undo(test).json["discarded"] == [])
+    }
+
+    @Test(arguments: UInt64(1)...20)
+    func redoingEachUndoGivesTheSameStates(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let test = try world()
+        let writes = [Self.newJob, Self.pause, Self.resume, "PUT faults/slow {}", #"PUT sinks/a {"answers":[{}]}"#]
+        for step in 0..<6 {
+            if step > 0, Int.random(in: 0..<4, using: &random) == 0 {
+                try send(["POST seed/reload"], in: test)
+            } else {
+                try move(test, by: Bool.random(using: &random) ? "PT1H" : "P2D") { _ in Bool.random(using: &random) }
+            }
+            try send(writes.filter { _ in Int.random(in: 0..<4, using: &random) == 0 }, in: test)
+        }
+        var states: [JSON] = []
+        while test.control("GET", "clock/history").json["undo"] != .null {
+            states.append(test.control("GET", "state").json)
+            try #require(undo(test, all: Bool.random(using: &random), force: true).status == 200)
+        }
+        for state in states.reversed() {
+            #expect(redo(test).status == 200)
+            #expect(test.control("GET", "state").json == state)
+        }
+        #expect(!states.isEmpty && redo(test).status == 409)
+    }
+
+    @Test func whatAForcedRedoDiscardsComesBackWithAnUndo() throws {
+        let test = try world()
+        try move(test, by: "P1D")
+        #expect(undo(test).status == 200)
+        try send([Self.newJob], in: test)
+        let state = test.control("GET", "state").json
+        #expect([redo(test), redo(test, force: true), undo(test)].map(\.status) == [412, 200, 200])
+        #expect(test.control("GET", "state").json == state)
+    }
+
+    @Test(arguments: [[], [#"PUT clock {"mode":"frozen","now":"2030-01-01"}"#]])
+    func discardedIDsAreNotUsedAgain(between: [String]) throws {
+        let test = try world()
+        func create() -> [JSON?] {
+            let requests: [(String, JSON)] = [
+                ("/projects", ["name": "a", "description": "b", "createdBy": "me"]),
+                ("/local-executors", ["name": "a", "command": "true", "createdBy": "me"]),
+                ("/credentials", ["scopes": ["read"], "createdBy": "me"]),
+            ]
+            return requests.map { test.call("POST", $0, $1).json["data"]?["id"] }
+                + [test.control("POST", "jobs", ["spec": "@daily"]).json["id"]]
+        }
+        try move(test, by: "P1D")
+        #expect(create() == [124, 457, 2, 3])
+        #expect(undo(test, force: true).status == 200)
+        try send(between, in: test)
+        #expect(create() == [125, 458, 3, 4])
+    }
+
+    @Test func anUndoAfterARestoreNeverMovesTheClockForward() throws {
+        let test = try world()
+        try send(["PUT snapshots/start"], in: test)
+        for _ in 0..<2 { try move(test, by: "P1D") }
+        try send(["POST snapshots/start/restore"], in: test)
+        #expect(undo(test, force: true).json["clock"]?["now"] == "2026-01-01T00:00:00Z")
+    }
+
+    @Test func theWorldsOfAServerShareOneLimitInWhichSharedPagesCountOnce() throws {
+        let tests = try (0..<3).map { _ in try world() }
+        let size = try Snapshot(of: tests[0].world).memory(beside: nil)
+        let memory = HistoryMemory(limit: size * 5 / 2)
+        for test in tests { test.world.historyMemory = memory }
+        for _ in 0..<5 { try move(tests[0], by: "PT1S") }
+        for _ in 0..<5 { #expect(undo(tests[0]).status == 200) }
+        for test in tests { try move(test, by: "PT1S") }
+        #expect(memory.bytes <= size * 5 / 2)
+        #expect(tests.map { undo($0).status } == [409, 200, 200])
+    }
+
+    @Test(arguments: [("2026-01-31", 1, "2026-02-28"), ("2026-01-01", 14, "2027-03-01")])
+    func monthsFollowTheCalendar(from: String, months: Int64, to: String) throws {
+        let test = try world()
+        _ = test.control("PUT", "clock", ["mode": "frozen", "now": .string(from)])
+        let result = test.control("POST", "clock/advance", ["months": .int(months), "by": "1h", "dryRun": true])
+        #expect(result.json["to"] == .string("\(to)T01:00:00Z"))
     }
 
     @Test func aJobThatWasResumedAndThenEndedHasChanged() throws {
@@ -158,7 +218,7 @@ struct UndoTests {
         #expect(test.world.history.moves.count == ClockHistory.maximumMoves + 1)
         for _ in 1..<ClockHistory.maximumMoves { #expect(undo(test).status == 200) }
         #expect(undo(test).json["hint"]?.stringValue?.hasSuffix("to return to 2026-01-01T00:00:00Z") == true)
-        #expect(test.control("GET", "clock/history").json == ["undo": nil, "undoAll": "2026-01-01T00:00:00Z"])
+        #expect(test.control("GET", "clock/history").json["undo"] == .null)
         #expect(undo(test, all: true).json["clock"]?["now"] == "2026-01-01T00:00:00Z")
     }
 

@@ -1,13 +1,17 @@
-"""`undo`. `UndoTests` has the rules for changes and limits."""
+"""`undo`, `redo` and the `resend` between them. `UndoTests` has the rules for changes and limits."""
 
 import json
 import re
+import signal
+import sqlite3
 import subprocess
 import threading
 
 import pytest
+import requests
 from support.calls import JOB, api, fill
 from support.checkout import ROOT
+from support.login import LOGIN
 from support.receivers import receiver
 
 from scheduler0_mock import Server
@@ -20,10 +24,11 @@ JOBS = [{**JOB, "data": "tea"}, {"executorId": 456, "startDate": "+2h", "data": 
 def app():
     def respond(request):
         server.bodies.append(json.loads(request.body))
+        server.work()
         request.reply(server.status)
 
     with receiver(respond) as server:
-        server.bodies, server.status = [], 200
+        server.bodies, server.status, server.work = [], 200, lambda: None
         yield server
 
 
@@ -59,6 +64,7 @@ def test_the_guides_transcript(cli, app):
     app.status = 500
     with Server(now=NOW, forward_to=app.url, forward_path="/hooks/due") as server:
         server.world().call("POST", "jobs", {"spec": "0 0 9 * * *", "data": "daily report"})
+        app.work = lambda: api(server.world(), "POST", "/api/v1/jobs", [{**JOB, "spec": "@yearly"}])
         for line, expected in steps:
             command, _, comment = line.partition("#")
             if "fixed" in comment:
@@ -124,10 +130,115 @@ def test_a_new_job_is_lost_only_by_force(start):
     api(world, "POST", "/api/v1/jobs", [JOB])
     before = world.state()
     refusal = run("undo", 2)
-    assert "job 3 was created" in refusal and "add --force" in refusal
+    assert "POST /api/v1/jobs" in refusal and "add --force" in refusal
     assert world.state() == before
-    assert "Discarded: job 3 was created." in run("undo --force")
+    assert "Discarded: POST /api/v1/jobs." in run("undo --force")
     assert len(world.jobs()) == 2
+    run("redo")
+    assert world.state() == before
+    assert not any(row.get("undone") for row in world.call("GET", "deliveries")["deliveries"])
+    assert "nothing to redo" in run("redo", 2)
+
+
+@pytest.mark.parametrize("headers, code", [({}, 0), ({"X-Mock-Viewer": "web UI"}, 2)])
+def test_only_the_applications_writes_belong_to_the_advance_also_in_a_replay(start, app, cli, headers, code):
+    _, world, run = start(now=NOW)
+    app.work = lambda: api(world, "POST", "/api/v1/jobs", [{**JOB, "spec": "@yearly"}], {**LOGIN, **headers})
+    run("advance 1d")
+    assert "POST /api/v1/jobs (2 times)" in run("undo", code)
+    for line in ("undo --force" if code else "redo", "save bug.json"):
+        run(line)
+    assert "every response matches" in cli("replay", "bug.json").stdout
+
+
+def test_a_write_whose_response_a_fault_replaces_needs_force(start):
+    _, world, run = start(now=NOW)
+    world.call("PUT", "faults/response-lost", {"times": 1})
+    run("advance 1d")
+    with pytest.raises(requests.ConnectionError):
+        api(world, "POST", "/api/v1/jobs", [JOB])
+    assert "POST /api/v1/jobs" in run("undo", 2)
+
+
+def test_a_reset_is_undone_and_the_rest_replays(start, cli):
+    _, world, run = start(now=NOW)
+    run("advance 1d")
+    world.call("POST", "jobs", {"spec": "@daily"})
+    before = world.state()
+    run("reset")
+    assert "The reset is undone" in run("undo")
+    assert world.state() == before
+    for line in ("redo", "advance 1d", "undo", "redo", "save bug.json"):
+        run(line)
+    assert "every response matches" in cli("replay", "bug.json").stdout
+
+
+@pytest.mark.parametrize("line", ["clock freeze 2030-01-01", "reset", "undo"])
+def test_a_locked_database_is_named_and_nothing_changes(start, tmp_path, line):
+    _, world, run = start(now=NOW, database=tmp_path / "dev.db")
+    run("advance 1d")
+    before = world.state(), world.call("GET", "clock/history")
+    other = sqlite3.connect(tmp_path / "dev.db")
+    other.execute("BEGIN IMMEDIATE")
+    assert "locked by another program" in run(line, 2)
+    other.close()
+    assert (world.state(), world.call("GET", "clock/history")) == before
+
+
+def test_a_webhook_at_a_breakpoint_is_listed_as_undone(start, app, program):
+    _, world, run = start(now=NOW)
+    called, resume = threading.Event(), threading.Event()
+    app.work = lambda: (called.set(), resume.wait(60))
+    with subprocess.Popen([program, "advance", "1d", "--url", world.url], stdout=subprocess.DEVNULL) as advance:
+        assert called.wait(60)
+        advance.send_signal(signal.SIGTERM)
+    try:
+        world.call("DELETE", "clock/advance", taken=(409,))
+        run("undo")
+    finally:
+        resume.set()
+    assert [row.get("undone") for row in world.call("GET", "deliveries")["deliveries"]] == [True]
+
+
+def test_resend_uses_the_present_secret_and_url_and_skips_deleted_jobs(start, app):
+    _, world, run = start(now=NOW)
+    app.status = 401
+    for line in ("advance 1d", "delete 2"):
+        run(line)
+    executor = {"name": "app", "type": "webhook_url", "webhookMethod": "POST", "modifiedBy": "me"}
+    api(world, "PUT", "/api/v1/executors/456", {**executor, "webhookUrl": "http://app/new", "webhookSecret": "right"})
+    app.status = 200
+    run("resend --failed")
+    path, headers = app.seen[-1]
+    assert (path, headers["X-Webhook-Secret"], app.bodies[2:]) == ("/new", "right", app.bodies[1:2])
+
+
+def test_a_run_that_fails_after_a_restore_is_resent(start, app):
+    _, world, run = start(now=NOW)
+    world.call("PUT", "snapshots/start")
+    for app.status in (500, 200, 500):
+        world.call("POST", "snapshots/start/restore")
+        run("advance 3h")
+    app.status = 200
+    assert run("resend --failed").count("sent again") == 1
+
+
+def test_failed_runs_outlast_their_error_pages(start, app):
+    _, world, run = start(now=NOW)
+    world.call("PUT", "jobs/1", {"spec": "0 * * * * *"})
+    app.respond = lambda request: request.reply(500, body=b"x" * 72_000)
+    run("advance 560m")
+    assert world.call("GET", "deliveries?limit=1")["evicted"]
+    app.respond = lambda request: request.reply()
+    assert run("resend --failed").count("succeeded") == 561
+
+
+def test_a_long_advance_shows_its_early_failures(start, app):
+    _, _, run = start(now=NOW)
+    app.work = lambda: setattr(app, "status", 500 if len(app.bodies) == 1 else 200)
+    table = run("advance 100d")
+    assert re.search(r"^1 +tea +100 +success$", table, re.M) and re.search(r"^2 +once +1 +1 failed .*500", table, re.M)
+    assert "2026-05-13T00:00:00Z" in run("advance 1mo2d")
 
 
 def test_reads_runs_and_resent_webhooks_need_no_force(start):
@@ -137,19 +248,15 @@ def test_reads_runs_and_resent_webhooks_need_no_force(start):
 
 
 def test_each_reason_for_nothing_to_undo_is_named(start, tmp_path):
-    server, world, run = start(now=NOW, database=tmp_path / "dev.db")
+    _, world, run = start(now=NOW, database=tmp_path / "dev.db")
     world.advance(days=1)
     assert "has not been moved by a command" in run("undo", 2)
     run("advance soon", 2)
     assert "has not been moved by a command" in run("undo --all", 2)
     run("advance 1d")
     assert world.call("GET", "snapshots") == {"snapshots": []}
-    run("reset")
+    world.call("POST", "reset")
     assert "has been reset" in run("undo", 2)
-    run("advance 1d")
-    server.stop()
-    run = start(database=tmp_path / "dev.db")[2]
-    assert "has been restarted" in run("undo", 2)
     assert "does not exist; nothing was undone" in run("undo --world typo", 2)
 
 

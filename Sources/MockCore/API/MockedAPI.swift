@@ -42,9 +42,6 @@ protocol MockedAPI: AnyObject {
     func holdUnrunnableJobs(_ db: Database) throws
     /// Plans the held jobs that can run under the current settings.
     func releaseHeldJobs(_ db: Database) throws
-    /// The tables whose changes an undo would discard.
-    var comparedTables: [ComparedTable] { get }
-
     // MARK: State document
 
     /// Plans whatever a loaded state or seed left unplanned.
@@ -67,6 +64,8 @@ protocol MockedAPI: AnyObject {
     /// Converts a job's ID in this API to its ID in the control API.
     func controlID(ofJobNamed name: String, _ db: Database) throws -> String?
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary])
+    /// The rows of `listJobs` for those of these jobs that exist.
+    func summaries(of jobs: [Int64], _ db: Database) throws -> [JobSummary]
     /// Returns nil if the change removed the job.
     func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary?
     /// Has the effect of this API's own DELETE.

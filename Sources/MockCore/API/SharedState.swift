@@ -15,7 +15,6 @@ final class SharedState {
     var droppedJobs: [String] = []
     var forwarding: Forwarding?
     var muted = MutedJobs()
-    var endedJobs = EndedJobs()
 
     init(_ options: WorldOptions) {
         quirks = options.chosenQuirks

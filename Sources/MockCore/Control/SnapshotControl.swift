@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Handles `/snapshots`, which keeps copies of a world in memory.
+/// Handles `/snapshots`, which keeps named copies of a world.
 package enum SnapshotControl {
     package static func listSnapshots(_ request: ControlRequest) -> HTTPResponse {
         ControlResponse.json(["snapshots": names(request.world)])
@@ -29,6 +29,7 @@ package enum SnapshotControl {
         guard let copy = request.world.snapshots[request.name] else { throw missing(request.name) }
         try request.world.mustNotAdvance()
         try request.world.restore(copy)
+        request.world.forgetLaterMoves()
         return ControlResponse.done
     }
 

@@ -25,7 +25,16 @@ package enum StateControl {
     package static func resetWorld(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
         try request.world.resetToSeed()
-        request.world.forgetMoves(because: "the world has been reset")
+        request.world.forgetMoves(because: "the world has been reset by POST /__admin/reset, which saves no copy")
+        return ControlResponse.done
+    }
+
+    /// The reset of the command and the web UI.
+    package static func resetUndoably(_ request: ControlRequest) throws -> HTTPResponse {
+        let world = request.world
+        guard !world.awaitsSeed else { return try resetWorld(request) }
+        try world.mustNotAdvance()
+        try world.undoably(isReset: true) { try world.resetToSeed() }
         return ControlResponse.done
     }
 }

@@ -20,7 +20,7 @@ extension World {
     package var isAdvancing: Bool { engine.advance != nil }
 
     /// Starts an advance. If it throws, the clock has not moved and no job has run.
-    func beginAdvance(_ body: ControlValues, isUndoable: Bool) throws {
+    func beginAdvance(_ body: ControlValues, isUndoable: Bool, countsByJob: Bool) throws {
         guard engine.clock.isFrozen else {
             throw ControlError(
                 status: 409, error: "the clock is not frozen",
@@ -28,7 +28,9 @@ extension World {
         }
         let target = try target(body)
         try checkExtent(until: target)
-        if isUndoable { try saveMove() }
+        advancedJobs = countsByJob ? try AdvancedJobs(of: self, until: target) : nil
+        engine.tally = countsByJob ? RunTally() : nil
+        if isUndoable { try undoably {} }
         var advance = Advance(from: engine.clock.latest, target: target)
         advance.waitsForWorkers = body.flag("waitForWorkers")
         engine.begin(advance)
@@ -57,7 +59,10 @@ extension World {
     private func target(_ body: ControlValues) throws -> Instant {
         let now = engine.clock.latest
         let target: Instant
-        switch (body.span("by"), body.instant("to"), body.number("next")) {
+        let months = body.number("months").map { now.adding(months: Int($0)) - now }
+        switch (
+            months.map { $0 + (body.span("by") ?? .zero) } ?? body.span("by"), body.instant("to"), body.number("next")
+        ) {
         case (let span?, nil, nil): target = now + span
         case (nil, let instant?, nil): target = instant
         case (nil, nil, let count?): return try instant(ofRun: Int(count))

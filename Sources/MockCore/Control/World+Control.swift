@@ -73,6 +73,7 @@ extension World {
                 ControlRequest(
                     world: self, parameters: call.parameters, body: call.body, rawBody: call.rawBody)
             ).result
+            noteWrite(call)
             engine.catchUp()
             return answer
         } catch {

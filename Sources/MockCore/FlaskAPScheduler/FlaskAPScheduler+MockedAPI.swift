@@ -24,15 +24,6 @@ extension FlaskAPScheduler: MockedAPI {
         if engine.clock.latest < before { try FlaskPlanner(api: self, db: db).planAgain(setBackFrom: before) }
     }
 
-    var comparedTables: [ComparedTable] {
-        [
-            ComparedTable(
-                noun: "job", table: "flask_jobs", key: "number", name: "'\(FlaskRuns.prefix)' || id",
-                ignored: ["next_run"], isOff: "next_run IS NULL", jobSource: jobSource),
-            ComparedTable(noun: "function stub", table: "flask_functions", key: "name"),
-        ]
-    }
-
     // MARK: Jobs
 
     var jobSource: Int64 { FlaskRuns.number }
@@ -50,6 +41,13 @@ extension FlaskAPScheduler: MockedAPI {
         let jobs = try FlaskPlanner(api: self, db: db).jobs()
         let calls = try lastCalls(db)
         return (Int64(jobs.count), try jobs.prefix(Int(limit)).map { try summary($0, lastCall: calls[$0.id], db) })
+    }
+
+    func summaries(of jobs: [Int64], _ db: Database) throws -> [JobSummary] {
+        let calls = jobs.isEmpty ? [:] : try lastCalls(db)
+        return try jobs.compactMap { try FlaskJob.find(number: $0, db) }.map {
+            try summary($0, lastCall: calls[$0.id], db)
+        }
     }
 
     private func summary(_ job: FlaskJob, lastCall: PastRun?, _ db: Database) throws -> JobSummary {

@@ -238,10 +238,7 @@ final class FlaskRuns: JobSource {
     }
 
     /// A job without a further run is deleted.
-    func retire(_ run: Run<Job>) throws {
-        try FlaskPlanner(api: api, db: db).remove(run.jobID)
-        api.shared.endedJobs.note(run.jobID, of: Self.number)
-    }
+    func retire(_ run: Run<Job>) throws { try FlaskPlanner(api: api, db: db).remove(run.jobID) }
 
     func close() throws {}
 }

@@ -41,9 +41,14 @@ public struct ControlError: Error, Hashable, Sendable {
         ControlError(status: 404, error: "\(what) does not exist", hint: hint)
     }
 
-    /// Wraps an internal error of the mock as a 500.
+    /// Wraps an internal error of the mock as a 500, and a locked database as a 503.
     package static func ours(_ error: any Error) -> ControlError {
-        ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
+        if (error as? DatabaseError)?.isBusy == true {
+            return ControlError(
+                status: 503, error: "the database is locked by another program",
+                hint: "nothing was changed; end that program's transaction, and try again")
+        }
+        return ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
     }
 
     public var response: HTTPResponse {

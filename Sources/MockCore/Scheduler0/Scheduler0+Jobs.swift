@@ -20,6 +20,11 @@ extension Scheduler0 {
         return (total, try jobs.map { try summary($0, db) })
     }
 
+    func summaries(of jobs: [Int64], _ db: Database) throws -> [JobSummary] {
+        if !jobs.isEmpty { try pastRuns.readNews(db, options) }
+        return try jobs.compactMap { try StoredJob.find($0, in: db) }.map { try summary($0, db) }
+    }
+
     private func summary(_ job: StoredJob, _ db: Database) throws -> JobSummary {
         let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.id)
         let executor = try db.first("SELECT name, type FROM executors WHERE id = ?", [job.executorID]) {

@@ -1,78 +1,104 @@
-import CScheduler0Library
 import CivilTime
+import WireJSON
 
-/// The moves of a world's clock that can be undone. It is kept in memory.
+/// The moves of a world's clock and the resets that can be undone, and the undos that can be redone. Their copies of the
+/// world are in ``HistoryMemory`` and ``StoredWorld``, under their numbers.
 ///
-/// A series is the moves since the clock was last running. The first move of the current series outlasts the limits,
-/// so that the whole series can always be undone.
-struct ClockHistory {
+/// A series is the moves since the clock was last running or the world was reset. A reset is a series of its own.
+struct ClockHistory: Equatable {
     static let maximumMoves = 100
-    static let maximumMiB = 256
-    /// A larger world is not copied, because the first move and the last must fit together.
-    static let maximumWorldBytes = (maximumMiB << 20) / 2
 
-    struct Move {
-        /// Moves are numbered from 1, and a number is never used again.
-        let number: Int
-        let beginsSeries: Bool
+    struct Move: Equatable {
+        var number: Int
+        let isReset: Bool
+        var beginsSeries: Bool
         /// The clock's time, and the last webhook, before the move.
-        let at: Instant
-        let lastWebhookID: Delivery.ID
-        let wasUntouched: Bool
-        /// The world before the move. It is nil if the limits do not allow the copy.
-        var before: Snapshot?
-        /// The world after it has loaded its seed again for the new time, which changes rows although nobody has.
-        var reseeded: Snapshot?
-
-        var byteCount: Int { (before?.byteCount ?? 0) + (reseeded?.byteCount ?? 0) }
+        var at: Instant
+        var lastWebhookID: Delivery.ID = 0
+        var wasUntouched = false
+        /// The writes from this move until the next.
+        var writes = LaterWrites()
     }
 
-    /// The oldest is first. Consecutive moves without a copy are kept as one.
-    private(set) var moves: [Move] = []
+    struct Undo: Equatable {
+        let number: Int
+        let moves: [Move]
+        /// The clock's time, the last webhook and the state of the series before the undo.
+        let at: Instant
+        let lastWebhookID: Delivery.ID
+        let wasSeriesOver: Bool
+        var writes = LaterWrites()
+    }
+
+    /// The oldest is first.
+    var moves: [Move] = []
+    /// The next to redo is last.
+    var undos: [Undo] = []
+    /// Moves and undos are numbered from 1, and a number is never used again.
     private(set) var lastNumber = 0
     /// Whether the next move begins a series.
     var isSeriesOver = true
     /// Why there is nothing to undo, while `moves` is empty.
     var reasonForNone = "the clock has not been moved by a command or the web UI"
 
-    /// The position of the move that `all`, or else a single undo, takes back.
-    func index(all: Bool) -> Int? { all ? moves.lastIndex(where: \.beginsSeries) : moves.indices.last }
-
-    /// Makes room first, so that the new copy never adds to a full history.
-    mutating func addMove(of world: World) throws {
-        let bytes = try world.engine.store.byteCount()
-        let fits = bytes <= Self.maximumWorldBytes
-        if fits { dropCopies(toFit: bytes) }
-        let move = Move(
-            number: lastNumber + 1, beginsSeries: isSeriesOver, at: world.engine.clock.latest,
-            lastWebhookID: world.lastWebhookID, wasUntouched: world.isUntouched,
-            before: fits ? try Snapshot(of: world, after: moves.last?.before) : nil)
-        moves.append(move)
-        (lastNumber, isSeriesOver) = (move.number, false)
-        let first = index(all: true)
-        moves = moves.indices.filter {
-            $0 == 0 || $0 == first || moves[$0].before != nil || moves[$0 - 1].before != nil
-        }
-        .map { moves[$0] }
+    mutating func nextNumber() -> Int {
+        lastNumber += 1
+        return lastNumber
     }
 
-    private mutating func dropCopies(toFit bytes: Int) {
-        let first = isSeriesOver ? nil : index(all: true)
-        for index in moves.indices where index != first {
-            let total = moves.reduce(bytes) { $0 + $1.byteCount }
-            if total <= Self.maximumMiB << 20, moves.count(where: { $0.before != nil }) < Self.maximumMoves { return }
-            let freed = moves[index].byteCount
-            (moves[index].before, moves[index].reseeded) = (nil, nil)
-            // The next copy may be made by another thread, which glibc does not give this one's free memory.
-            if freed > 1 << 20 { give_back_free_memory() }
-        }
+    /// The numbers of the current series' first move and of the last reset. Their copies outlast the others.
+    var lastingNumbers: Set<Int> {
+        Set([moves.last(where: \.beginsSeries), moves.last(where: \.isReset)].compactMap { $0?.number })
     }
 
-    mutating func setReseeded(_ snapshot: Snapshot) { moves[moves.count - 1].reseeded = snapshot }
+    var notesWrites: Bool { !moves.isEmpty || !undos.isEmpty }
+
+    mutating func note(_ request: String, isOfUser: Bool) {
+        var write = LaterWrites()
+        if isOfUser { write.ofUser.add(request) } else { write.ofApplication.add(request) }
+        if !moves.isEmpty { moves[moves.count - 1].writes.add(write) }
+        if !undos.isEmpty { undos[undos.count - 1].writes.add(write) }
+    }
 
     mutating func removeMoves(from index: Int, because reason: String) {
+        guard index < moves.count else { return }
         isSeriesOver = index == 0 || moves[index].beginsSeries
         moves.removeSubrange(index...)
         reasonForNone = reason
+    }
+
+    /// Joins consecutive moves that have no copy, so that the list stays short.
+    mutating func joinMoves(without hasCopy: (Int) -> Bool) {
+        let lasting = lastingNumbers
+        moves = moves.reduce(into: []) { joined, move in
+            guard let last = joined.last, !hasCopy(last.number), !hasCopy(move.number), !lasting.contains(move.number)
+            else { return joined.append(move) }
+            joined[joined.count - 1].writes.add(move.writes)
+        }
+    }
+}
+
+/// The form in which `--database` stores a history. It has no undos, and webhooks are numbered anew after a restart.
+extension ClockHistory {
+    var json: JSON {
+        let rows = moves.map { move -> JSON in
+            [
+                "number": .int(Int64(move.number)), "reset": .bool(move.isReset),
+                "beginsSeries": .bool(move.beginsSeries), "at": .int(move.at.milliseconds), "writes": move.writes.json,
+            ]
+        }
+        return ["moves": .array(rows), "seriesOver": .bool(isSeriesOver || moves.isEmpty)]
+    }
+
+    init(json: JSON) {
+        self.init()
+        moves = (json["moves"]?.arrayValue ?? []).map { row in
+            Move(
+                number: Int(row["number"]?.intValue ?? 0), isReset: row["reset"] == true,
+                beginsSeries: row["beginsSeries"] == true, at: Instant(milliseconds: row["at"]?.intValue ?? 0),
+                writes: LaterWrites(json: row["writes"] ?? [:]))
+        }
+        lastNumber = moves.map(\.number).max() ?? 0
+        isSeriesOver = json["seriesOver"] != false
     }
 }

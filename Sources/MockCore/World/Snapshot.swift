@@ -5,10 +5,13 @@ struct Snapshot: Sendable {
     /// A placeholder, in a replay, for a snapshot that no recorded step restores. The recording has only its name.
     static let omitted = Snapshot()
 
-    private var contents: Store.Contents?
+    private(set) var contents: Store.Contents?
     private var quirkState = QuirkState()
 
     private init() {}
+
+    /// The state of quirks is not stored, as that of the world itself is not.
+    init(_ stored: Store.Contents) { contents = stored }
 
     init(of world: World, after earlier: Snapshot? = nil) throws {
         let engine = world.engine
@@ -21,31 +24,41 @@ struct Snapshot: Sendable {
 
     var byteCount: Int { contents?.byteCount ?? 0 }
 
-    /// Reads the copy, without changing the world.
-    func read<Value>(in world: World, _ body: (Database) throws -> Value) throws -> Value {
-        try store(beside: world).access(body)
-    }
+    /// An estimate of the memory that is not shared with `other`.
+    func memory(beside other: Snapshot?) -> Int { contents?.memory(beside: other?.contents) ?? 0 }
 
-    private func store(beside world: World) throws -> Store {
+    /// - Parameter change: It is applied to the copy first, so that a failure or a kill cannot separate the two.
+    func restore(into world: World, change: (Database) throws -> Void = { _ in }) throws {
         guard let contents else {
             throw ControlError(
                 status: 409, error: "the recording has only the name of this snapshot", hint: "save a new one")
         }
-        return try world.engine.store.sibling(holding: contents)
-    }
-
-    func restore(into world: World) throws {
-        try world.replaceContents(with: store(beside: world))
+        let store = try world.engine.store.sibling(holding: contents)
+        try store.access(change)
+        try world.replaceContents(with: store)
         world.scheduler0.quirkState = quirkState
         StandingWarnings.restate(in: world.scheduler0)
     }
 }
 
 extension World {
+    /// The tables whose IDs an application sees.
+    private static let numberedTables = [
+        "accounts", "credentials", "projects", "executors", "jobs", "tasks", "executions", "prompt_requests",
+        "credit_ledger",
+    ]
+
     /// Restores a snapshot of this world. The names of later backups stay taken, because their files remain.
-    func restore(_ snapshot: Snapshot) throws {
-        let backups = try engine.store.access { try BackupNames(api: scheduler0, db: $0).used() }
-        try snapshot.restore(into: self)
-        try engine.store.access { try BackupNames(api: scheduler0, db: $0).remember(backups) }
+    ///
+    /// - Parameter keepingIDs: Whether the IDs of later rows stay taken too.
+    func restore(_ snapshot: Snapshot, keepingIDs: Bool = false) throws {
+        let (backups, ids) = try engine.store.access { db in
+            let ids = try (keepingIDs ? Self.numberedTables : []).map { ($0, try engine.lastID(of: $0, db)) }
+            return (try BackupNames(api: scheduler0, db: db).used(), Dictionary(uniqueKeysWithValues: ids))
+        }
+        try snapshot.restore(into: self) { db in
+            try BackupNames(api: scheduler0, db: db).remember(backups)
+            try engine.keep(usedIDs: ids, db)
+        }
     }
 }

@@ -82,6 +82,7 @@ extension World {
             try replaceContents(with: state.world.engine.store)
             if mutingJobs { try engine.store.access { db in try Muting(api: scheduler0, db: db).begin() } }
         } catch { throw .ours(error) }
+        forgetLaterMoves()
         shared.differences.add(state.world.shared.differences.entries)
         shared.hints += state.world.shared.hints
         shared.seededJobWarnings = state.world.seededJobWarnings

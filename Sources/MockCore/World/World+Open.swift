@@ -41,16 +41,13 @@ extension World {
             try checkForwardPath(db)
             return isNew
         }
-        if !isNew {
-            resumedCheckpoint = Result { try Checkpoint(of: self) }
-            forgetMoves(because: "the moves of the clock are kept in memory, and the server has been restarted")
-        }
+        if !isNew { resumedCheckpoint = Result { try Checkpoint(of: self) } }
         engine.catchUp()
         if isNew { noteSeeded() }
     }
 
     /// Resets the tables and the clock to the seed. If `clock` is given, it overrides the clock of the options and the
-    /// seed, and the world keeps its faults, its term and its settings.
+    /// seed, and the world keeps its faults, its term, its settings and the IDs that an undo has discarded.
     func resetToSeed(clock: WorldClock.Mode? = nil) throws {
         let faults = engine.faults
         let settings = try clock.map { _ in try engine.store.access { try WorldSettings.stored($0, engine).changes } }
@@ -58,6 +55,7 @@ extension World {
             try engine.store.access { try Raft(engine: engine, db: $0).pastElections() }
         }
         try engine.store.clear()
+        let usedIDs = exchange(&engine.usedIDs, with: [:])
         // Setting the clock of an untouched world does not count as a reset, so the generation is kept.
         let generation = engine.generation
         defer { if clock != nil { engine.generation = generation } }
@@ -73,6 +71,7 @@ extension World {
             }
             if let key { seededStore?[key] = engine.store.contents }
         }
+        if clock != nil, !usedIDs.isEmpty { try engine.store.access { try engine.keep(usedIDs: usedIDs, $0) } }
         try engine.store.access(reload)
         if let elections, elections > 0 {
             try engine.store.access { try Raft(engine: engine, db: $0).setPastElections(elections) }

@@ -9,7 +9,9 @@ extension World {
     package func handle(_ request: APIRequest, wall: Instant) -> HandlerResult {
         tick(wall: wall)
         defer { engine.catchUp() }
-        return withFaults(request) { api in notingDifferences(of: request) { api.serve(request) } }
+        return withFaults(request) { api in
+            notingDifferences(of: request) { notingWrite(request) { api.serve(request) } }
+        }
     }
 
     /// The response to a request whose wait has timed out.

@@ -3,6 +3,7 @@ import CivilTime
 extension World {
     /// Replaces the world's data with a backup that has been validated. Inferred: server-behaviour 12, restore.
     func restore(_ backup: Database, into db: Database) throws {
+        defer { forgetLaterMoves() }
         guard scheduler0.markTriggered(.restoreKeepsClock) else {
             try backup.copy(to: db)
             try reload(db)

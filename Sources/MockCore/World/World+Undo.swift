@@ -1,69 +1,170 @@
 import CivilTime
 
-/// What an undo has taken back.
-package struct UndoneMoves: Sendable {
-    /// The number of the earliest move: see ``World/lastMoveNumber``.
-    package let firstNumber: Int
+/// What an undo or a redo has done.
+package struct Reversal: Sendable {
+    /// The number of the earliest move or undo that it has taken back: see ``World/lastMoveNumber``.
+    package let takenBack: Int
+    /// Its own number.
+    package let number: Int
     /// The webhooks of the runs that no longer count.
     package let webhooks: Range<Delivery.ID>
+    let writes: LaterWrites
+    let wasReset: Bool
 }
 
 extension World {
-    /// Counts the moves that were ever saved.
+    /// Counts the moves, undos and redos.
     package var lastMoveNumber: Int { history.lastNumber }
 
-    package func takeUndoneMoves() -> UndoneMoves? { undoneMoves.take() }
+    package func takeReversal() -> Reversal? { reversal.take() }
 
-    /// Call this just before the clock moves.
-    func saveMove() throws {
-        try history.addMove(of: self)
-        shared.endedJobs.move = history.lastNumber
-    }
+    // MARK: Moves
 
-    /// Call this after a new time has made the world load its seed again.
-    func noteReseeding() throws {
-        if !history.moves.isEmpty { history.setReseeded(try Snapshot(of: self)) }
+    /// Saves a copy of the world, and then calls `change`. If that fails, the history stays as it was.
+    func undoably(isReset: Bool = false, _ change: () throws -> Void) throws {
+        let earlier = history
+        defer { trimHistory() }
+        do {
+            let move = ClockHistory.Move(
+                number: try saveCopy(), isReset: isReset, beginsSeries: isReset || history.isSeriesOver,
+                at: engine.clock.latest, lastWebhookID: lastWebhookID, wasUntouched: isUntouched)
+            history.moves.append(move)
+            (history.undos, history.isSeriesOver) = ([], isReset)
+            // The copy must be stored before the data that it protects is replaced.
+            try stored?.save(self, addingOnly: true)
+            try change()
+        } catch {
+            history = earlier
+            throw error
+        }
     }
 
     func forgetMoves(because reason: String) {
+        guard history.notesWrites else { return }
         history.removeMoves(from: 0, because: reason)
-        shared.endedJobs = EndedJobs()
+        history.undos = []
+        trimHistory()
     }
+
+    /// Call this after a restore or a state load, so that no undo moves the clock forward.
+    func forgetLaterMoves() {
+        guard history.notesWrites else { return }
+        let kept = history.moves.lastIndex { $0.isReset || $0.at <= engine.clock.latest }
+        history.removeMoves(
+            from: kept.map { $0 + 1 } ?? 0, because: "a restore or a state load has gone back beyond every move")
+    }
+
+    // MARK: Undo and redo
 
     /// The time that an undo would return to, or nil if it is not possible.
     func timeBeforeMove(all: Bool) -> Instant? {
-        history.index(all: all).map { history.moves[$0] }.flatMap { $0.before == nil ? nil : $0.at }
+        indexOfMove(all: all).map { history.moves[$0] }.flatMap { hasCopy($0.number) ? $0.at : nil }
     }
 
-    /// Restores the world before its last move, or before the first of the series. Returns the discarded changes.
-    func undo(all: Bool, force: Bool) throws -> [String] {
+    /// The time that a redo would return to, or nil if it is not possible.
+    var timeBeforeUndo: Instant? { history.undos.last.flatMap { hasCopy($0.number) ? $0.at : nil } }
+
+    /// Restores the world before its last move, or before the first of the series.
+    func undo(all: Bool, force: Bool) throws -> Reversal {
         try mustNotAdvance()
-        guard let index = history.index(all: all) else {
+        guard let index = indexOfMove(all: all) else {
             throw ControlError(status: 409, error: "there is nothing to undo", hint: history.reasonForNone)
         }
-        let move = history.moves[index]
-        guard let before = move.before else { throw beyondLimits }
-        let reseeded = history.moves[index...].compactMap(\.reseeded).last
-        let changes = try LaterChanges(world: self, move: move).phrases(since: before, rowsBefore: reseeded ?? before)
-        guard force || changes.isEmpty else {
-            throw ControlError(
-                status: 412, error: "an undo would discard these changes: \(changes.joined(separator: "; "))",
-                hint: #"nothing was undone; add "force": true to discard them"#)
-        }
-        try restore(before)
-        if move.wasUntouched { noteSeeded() }
-        undoneMoves = UndoneMoves(firstNumber: move.number, webhooks: move.lastWebhookID + 1..<lastWebhookID + 1)
+        let moves = Array(history.moves[index...])
+        guard let before = try savedCopy(moves[0].number) else { throw beyondLimits }
+        let writes = moves.reduce(into: LaterWrites()) { $0.add($1.writes) }
+        if !force { try mustDiscardNothing(writes, by: "an undo") }
+        defer { trimHistory() }
+        let undo = ClockHistory.Undo(
+            number: try saveCopy(), moves: moves, at: engine.clock.latest, lastWebhookID: lastWebhookID,
+            wasSeriesOver: history.isSeriesOver)
+        try restore(before, keepingIDs: true)
+        if moves[0].wasUntouched { noteSeeded() }
         history.removeMoves(from: index, because: "every move has been undone")
-        shared.endedJobs.forget(since: move.number)
-        shared.endedJobs.move = history.moves.last?.number
-        return changes
+        history.undos.append(undo)
+        return noteReversal(of: moves[0].number, after: moves[0].lastWebhookID, writes, isReset: moves[0].isReset)
     }
 
+    /// Restores the world before its last undo. Undoing the same moves again returns to before this redo.
+    func redo(force: Bool) throws -> Reversal {
+        try mustNotAdvance()
+        guard let undo = history.undos.last, let after = try savedCopy(undo.number) else {
+            throw ControlError(
+                status: 409, error: "there is nothing to redo",
+                hint: history.undos.isEmpty
+                    ? "only an undo since the last move, reset or restart can be redone" : Self.limits)
+        }
+        if !force { try mustDiscardNothing(undo.writes, by: "a redo") }
+        defer { trimHistory() }
+        var moves = undo.moves
+        (moves[0].number, moves[0].at, moves[0].wasUntouched) = (try saveCopy(), engine.clock.latest, isUntouched)
+        try restore(after, keepingIDs: true)
+        history.undos.removeLast()
+        history.moves += moves
+        history.isSeriesOver = undo.wasSeriesOver
+        return noteReversal(of: undo.number, after: undo.lastWebhookID, undo.writes, isReset: moves[0].isReset)
+    }
+
+    private func noteReversal(of number: Int, after webhook: Delivery.ID, _ writes: LaterWrites, isReset: Bool)
+        -> Reversal
+    {
+        let done = Reversal(
+            takenBack: number, number: history.lastNumber, webhooks: webhook + 1..<lastWebhookID + 1, writes: writes,
+            wasReset: isReset)
+        reversal = done
+        return done
+    }
+
+    /// The position of the move that `all`, or else a single undo, takes back.
+    private func indexOfMove(all: Bool) -> Int? {
+        guard all else { return history.moves.indices.last }
+        return history.moves.lastIndex { $0.beginsSeries && hasCopy($0.number) } ?? history.moves.indices.first
+    }
+
+    private func mustDiscardNothing(_ writes: LaterWrites, by action: String) throws {
+        let requests = writes.ofUser.phrases
+        guard !requests.isEmpty else { return }
+        throw ControlError(
+            status: 412, error: "\(action) would discard these writes: \(requests.joined(separator: ", "))",
+            hint: #"nothing was changed; add "force": true to discard them"#)
+    }
+
+    // MARK: Copies
+
+    /// Returns a new number, under which the world is saved unless it is too large.
+    private func saveCopy() throws -> Int {
+        let fits = try engine.store.byteCount() <= HistoryMemory.maximumWorldBytes
+        let copy = fits ? try Snapshot(of: self, after: historyMemory.copy(of: self)) : nil
+        let number = history.nextNumber()
+        if let copy { historyMemory.add(copy, as: number, of: self) }
+        return number
+    }
+
+    private func hasCopy(_ number: Int) -> Bool {
+        historyMemory.copy(number, of: self) != nil || stored?.hasCopy(number) == true
+    }
+
+    private func savedCopy(_ number: Int) throws -> Snapshot? {
+        try historyMemory.copy(number, of: self) ?? stored?.copy(number, for: self)
+    }
+
+    /// Frees the copies that nothing refers to, and those beyond the limits.
+    private func trimHistory() {
+        let lasting = history.lastingNumbers.union(history.undos.suffix(1).map(\.number))
+        let recent = (history.moves + history.undos.reversed().flatMap(\.moves)).suffix(ClockHistory.maximumMoves)
+        let needed = lasting.union(recent.map(\.number)).union(history.undos.map(\.number))
+        historyMemory.keep(needed, lasting: lasting, of: self)
+        let copies = Set(history.moves.map(\.number).filter(hasCopy))
+        history.joinMoves(without: copies.contains)
+    }
+
+    private static let limits =
+        "the server keeps \(ClockHistory.maximumMoves) moves of a world, \(HistoryMemory.maximumMiB) MiB of all worlds, "
+        + "and no world above \(HistoryMemory.maximumWorldBytes >> 20) MiB"
+
     private var beyondLimits: ControlError {
-        let limits =
-            "the server keeps \(ClockHistory.maximumMoves) moves in \(ClockHistory.maximumMiB) MiB, and none of a world "
-            + "above \(ClockHistory.maximumWorldBytes >> 20) MiB"
+        let restart = stored == nil ? "" : "; a restart keeps only the first move of a series and the last reset"
         let remedy = timeBeforeMove(all: true).map { #"; add "all": true to return to \#($0)"# } ?? ""
-        return ControlError(status: 409, error: "that move cannot be undone", hint: limits + remedy)
+        return ControlError(status: 409, error: "that move cannot be undone", hint: Self.limits + restart + remedy)
     }
 }

@@ -15,7 +15,14 @@ package final class World {
     let apis: [any MockedAPI]
     var snapshots: [String: Snapshot] = [:]
     var history = ClockHistory()
-    var undoneMoves: UndoneMoves?
+    var reversal: Reversal?
+    /// The worlds of a server share one.
+    package var historyMemory = HistoryMemory()
+    /// This is nil unless the server has a database and the world is the user's.
+    package var stored: StoredWorld?
+    var advancedJobs: AdvancedJobs?
+    /// The number of webhooks for which a response waits, as that of a manual run or a resend does.
+    package var awaitedWebhooks = 0
     var resumedCheckpoint: Result<Checkpoint, any Error>?
     var sinkUsage: Sinks.Usage?
     /// The store's change count just after the seed was loaded.
@@ -46,9 +53,12 @@ package final class World {
 
     /// Opens the database at `databasePath`, or one in memory if that is nil. A new database gets the seed.
     package convenience init(
-        options: WorldOptions, databasePath: String? = nil, document: APIDocument, wall: Instant
+        options: WorldOptions, databasePath: String? = nil, stored: StoredWorld? = nil, document: APIDocument,
+        wall: Instant
     ) throws {
         try self.init(unopened: options, databasePath: databasePath, document: document, wall: wall)
+        self.stored = stored
+        try stored?.load(into: self)
         do { try open(wall: wall) } catch let error as DatabaseError {
             throw WorldError.database(path: databasePath ?? ":memory:", reason: Store.reason(error))
         }
@@ -73,6 +83,8 @@ package final class World {
         apis = [scheduler0, flask]
         scheduler0.restoreWorld = { [unowned self] backup, db in try restore(backup, into: db) }
     }
+
+    deinit { if history.lastNumber > 0 { historyMemory.keep([], lasting: [], of: self) } }
 
     /// Whether nothing has happened since the seed was loaded.
     var isUntouched: Bool {
@@ -99,7 +111,7 @@ package final class World {
 
     /// Stores the time of a ticking clock, so that it goes on from there after a restart.
     package func saveTickingClock(wall: Instant) throws {
-        guard case .ticking = engine.clock.mode, !engine.store.isInMemory else { return }
+        guard case .ticking = engine.clock.mode, !engine.store.isInMemory || stored != nil else { return }
         // A run that has fallen due during the stop must not count as missed.
         engine.clock.observe(engine.nextWakeUp.map { min(wall, $0 - .milliseconds(1)) } ?? wall)
         try engine.store.access(engine.saveClock)
@@ -163,9 +175,7 @@ package final class World {
     /// Returns the deliveries created since the last call. The caller must pass the outcome of each to `settle`.
     package func takeDeliveries() -> [Delivery] { engine.deliveries.takeOutbox() }
 
-    /// Copies a webhook for resending, with the current time and the faults that apply now.
-    package func again(_ delivery: Delivery) -> Delivery { again(delivery, at: engine.clock.latest) }
-
+    /// Copies a webhook, with a new time and the faults that apply now.
     func again(_ delivery: Delivery, at time: Instant) -> Delivery {
         var copy = delivery
         copy.cause.at = time

@@ -78,8 +78,9 @@ package final class Database {
         guard let backup = sqlite3_backup_init(target.connection, "main", connection, "main") else {
             throw target.failure(sqlite3_extended_errcode(target.connection), nil)
         }
-        sqlite3_backup_step(backup, -1)
-        let code = sqlite3_backup_finish(backup)
+        // A locked database makes only the step fail.
+        let (step, finish) = (sqlite3_backup_step(backup, -1), sqlite3_backup_finish(backup))
+        let code = step == SQLITE_DONE ? finish : step
         if code == SQLITE_FULL { target.emptyLog() }
         guard code == SQLITE_OK else { throw DatabaseError(code: code, message: String(cString: sqlite3_errstr(code))) }
         target.memory?.pages.forgetLog()

@@ -7,6 +7,7 @@ package final class EmptyDatabase: Sendable {
     private let deletions: [String]
     /// The number of tables, indexes and triggers.
     private let objects: Int64
+    let definitions: [String]
 
     package init(_ schema: Schema) throws {
         self.schema = schema
@@ -14,6 +15,7 @@ package final class EmptyDatabase: Sendable {
         let db = try connections.lend(&pages)
         try schema.migrate(db)
         objects = try db.count(Self.countObjects)
+        definitions = try Self.definitions(in: db)
         deletions = try db.all(
             "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> ? ORDER BY name = 'sqlite_sequence', rowid DESC",
             [Schema.marks]
@@ -23,6 +25,11 @@ package final class EmptyDatabase: Sendable {
     }
 
     private static let countObjects = "SELECT COUNT(*) FROM sqlite_master"
+
+    /// Each table, index and trigger with its first page.
+    static func definitions(in db: Database) throws -> [String] {
+        try db.all("SELECT rootpage || ' ' || COALESCE(sql, name) FROM sqlite_master") { $0[0] }
+    }
 
     /// Empties a database file that has this schema.
     package func clear(_ file: Database) throws {

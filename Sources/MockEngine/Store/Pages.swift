@@ -52,6 +52,18 @@ struct Pages: Sendable {
         for (number, page) in zip(pages.indices, other.pages) where pages[number] == page { pages[number] = page }
     }
 
+    /// An estimate of the memory that is not shared with `other`.
+    func memory(beside other: Pages?) -> Int {
+        let others = other?.pages ?? []
+        return pages.indices.reduce(pages.count * MemoryLayout<Page>.stride) { sum, number in
+            let isShared = number < others.count && pages[number].address == others[number].address
+            return isShared ? sum : sum + pages[number].bytes.count + 48
+        }
+    }
+
+    /// Call this only if both have the same tables, indexes and triggers, in the same pages.
+    mutating func shareDefinitions(with other: Pages) { definitions = other.definitions }
+
     mutating func truncate(to count: Int) {
         byteCount = min(byteCount, count)
         pages.removeLast(pages.count - (byteCount + Self.size - 1) / Self.size)
@@ -103,14 +115,48 @@ struct Pages: Sendable {
     }
 }
 
+extension Pages {
+    /// A page as the ``WorldsFile`` has it.
+    struct Packed: Sendable {
+        let number: Int
+        let head: Int
+        let bytes: [UInt8]
+    }
+
+    /// Returns nil unless these are all the pages of a database, in order.
+    init?(_ packed: [Packed]) {
+        let isWhole = packed.enumerated().allSatisfy { number, page in
+            page.number == number && page.bytes.count <= Self.size && (0...page.bytes.count).contains(page.head)
+        }
+        guard isWhole, !packed.isEmpty else { return nil }
+        self.init(pages: packed.map { Page(bytes: $0.bytes, head: $0.head) }, byteCount: packed.count * Self.size)
+    }
+
+    /// The pages that differ from those of `earlier`. A read can raise the change counter, so that does not count.
+    func changed(since earlier: Pages?) -> [Packed] {
+        guard earlier?.contents !== contents else { return [] }
+        var earlier = earlier
+        earlier?.changeCounter = changeCounter
+        let old = earlier?.pages ?? []
+        return pages.indices.filter { $0 >= old.count || pages[$0] != old[$0] }.map {
+            Packed(number: $0, head: pages[$0].head, bytes: pages[$0].bytes)
+        }
+    }
+}
+
 /// A page stored without its longest run of zeros.
 /// SQLite fills a page from both ends, and most pages of a test's world are nearly empty.
 private struct Page: Equatable {
     private typealias Block = SIMD8<UInt64>
 
-    private var bytes: [UInt8] = []
+    private(set) var bytes: [UInt8] = []
     /// The number of bytes before the omitted zeros.
-    private var head = 0
+    private(set) var head = 0
+
+    /// Copies of a page that share their memory have the same address.
+    var address: Int { bytes.withUnsafeBytes { Int(bitPattern: $0.baseAddress) } }
+
+    init(bytes: [UInt8], head: Int) { (self.bytes, self.head) = (bytes, head) }
 
     /// Creates a page of zeros.
     init() {}

@@ -120,10 +120,30 @@ package final class Store {
 
     /// The data of a store in memory, as a value that any thread may keep.
     package struct Contents: Sendable {
-        fileprivate let pages: Pages
-        fileprivate let changes: Int64
+        let pages: Pages
+        let changes: Int64
 
         package var byteCount: Int { pages.byteCount }
+
+        /// An estimate of the memory that is not shared with `other`.
+        package func memory(beside other: Contents?) -> Int { pages.memory(beside: other?.pages) }
+
+        /// Returns nil if nothing has changed.
+        package func change(of image: String, since earlier: Contents?) -> WorldsFile.Change? {
+            let changed = pages.changed(since: earlier?.pages)
+            return changed.isEmpty ? nil : .init(image: image, pages: changed, pageCount: byteCount / Pages.size)
+        }
+    }
+
+    /// Checks contents that were read from a file, and applies the migrations that they lack.
+    package func upgraded(_ contents: Contents) throws -> Contents {
+        let db = try Database(contents.pages)
+        try DataFile.check(db, schema)
+        try schema.migrate(db)
+        var upgraded = db.memory?.pages ?? contents.pages
+        upgraded.shareEqualPages(with: blank.pages)
+        if try EmptyDatabase.definitions(in: db) == blank.definitions { upgraded.shareDefinitions(with: blank.pages) }
+        return Contents(pages: upgraded, changes: 0)
     }
 
     /// The current contents, or nil for a file and during an access.

@@ -65,6 +65,23 @@ extension String: StoredValue {
     }
 }
 
+struct Blob: StoredValue {
+    let bytes: [UInt8]
+
+    init(bytes: [UInt8]) { self.bytes = bytes }
+
+    func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        bytes.isEmpty
+            ? sqlite3_bind_zeroblob(statement, position, 0)
+            : sqlite3_bind_blob(statement, position, bytes, CInt(bytes.count), transient)
+    }
+
+    init(_ statement: OpaquePointer, column: CInt) {
+        let start = sqlite3_column_blob(statement, column)
+        bytes = Array(UnsafeRawBufferPointer(start: start, count: Int(sqlite3_column_bytes(statement, column))))
+    }
+}
+
 extension Optional: StoredValue where Wrapped: StoredValue {
     package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
         self?.bind(to: statement, at: position) ?? sqlite3_bind_null(statement, position)

@@ -36,6 +36,8 @@ enum ControlTable {
         "advanceClock": .init(.core(ClockControl.advanceClock), .advancesClock),
         "getClockHistory": .init(.core(ClockControl.getClockHistory), isObserved: false),
         "undoClock": .init(.world(WorldControl.undo), isRecorded: false, event: "clock"),
+        "redoClock": .init(.world(WorldControl.redo), isRecorded: false, event: "clock"),
+        "listAdvancedJobs": .init(.core(ClockControl.listAdvancedJobs), isObserved: false),
         "endAdvance": .init(.world(WorldControl.endAdvance)),
 
         // Jobs

@@ -2,7 +2,7 @@ import MockCore
 import Scheduler0MockUserInput
 import WireJSON
 
-/// `POST /__admin/seed/reload`: a reset that first reads the seed file again.
+/// `POST /__admin/seed/reload`: a reset that first reads the seed file again, and that an undo takes back.
 enum SeedControl {
     static func reload(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let path = actor.turn.world.options.seedPath
@@ -12,7 +12,7 @@ enum SeedControl {
             if let path, isReadable { warnings = try replaceSeed(of: actor.turn.world, from: SeedFile(path: path)) }
             let call = try ControlDocument.builtIn.call("POST", "/reset", validBody: nil)
             let reset = WorldCall(call: call, properties: context.properties, world: context.world)
-            let response = await WorldControl.reset(reset, actor)
+            let response = await WorldControl.reset(by: StateControl.resetUndoably, reset, actor)
             guard response.status < 400 else { return response }
             // The recording has to start again, because it holds only one seed and a replay reads no file.
             context.world.recorder.startOver(in: actor.turn.observed)

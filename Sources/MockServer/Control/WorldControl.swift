@@ -22,16 +22,37 @@ enum WorldControl {
     }
 
     static func reset(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        while actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
-        return await runInCore(StateControl.resetWorld, context, actor)
+        await reset(by: StateControl.resetWorld, context, actor)
     }
 
-    /// Only an undo that has happened is recorded, because a refusal can depend on moves before the recording began.
+    static func reset(by run: @escaping ControlHandler, _ context: WorldCall, _ actor: isolated WorldActor) async
+        -> HTTPResponse
+    {
+        while actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
+        return await runInCore(run, context, actor)
+    }
+
     static func undo(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        let response = await runInCore(ClockControl.undoClock, context, actor)
-        guard let undone = actor.turn.world.takeUndoneMoves() else { return response }
-        context.world.deliveries.markUndone(undone.webhooks)
-        context.world.recorder.addUndo(of: undone, body: context.call.body.json, response, in: actor.turn.observed)
+        await reverse(by: ClockControl.undoClock, context, actor)
+    }
+
+    static func redo(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        await reverse(by: ClockControl.redoClock, context, actor)
+    }
+
+    /// Only an undo or a redo that has happened is recorded, because a refusal can depend on moves before the recording
+    /// began.
+    private static func reverse(by run: @escaping ControlHandler, _ context: WorldCall, _ actor: isolated WorldActor)
+        async -> HTTPResponse
+    {
+        let response = await runInCore(run, context, actor)
+        guard let reversal = actor.turn.world.takeReversal() else { return response }
+        // The world no longer waits for these, but their receivers have got them.
+        for row in context.world.pending.rows where reversal.webhooks.contains(row.delivery.id) {
+            actor.logAbandoned(row.delivery, after: row.waited, in: context.world.deliveries)
+        }
+        context.world.deliveries.mark(reversal)
+        context.world.recorder.add(reversal, by: context.call, response, in: actor.turn.observed)
         return response
     }
 
@@ -45,7 +66,9 @@ enum WorldControl {
             let load = try world.load(context.call.rawBody, overrides: overrides, wall: actor.turn.wall)
             let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
             guard world.generation == generation else { throw ControlError.superseded }
-            return try world.take(state, mutingJobs: context.parameters.flag("mute"), wall: actor.turn.wall)
+            let response = try world.take(state, mutingJobs: context.parameters.flag("mute"), wall: actor.turn.wall)
+            world.noteWrite(context.call)
+            return response
         } catch {
             if error.status == 500 { world.failures.append(error.error) }
             return error.response

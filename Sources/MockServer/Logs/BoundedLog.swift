@@ -122,7 +122,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
     /// How many rows were evicted; 0 if none of them came after the one with this ID.
     func evicted(since id: Int64) -> Int { contents.withLock { $0.evicted.lastID > id ? $0.evicted.count : 0 } }
 
-    func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.sorted().first { $0.id == id } } }
+    func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.find(id) } }
 
     /// Returns a page of rows, oldest first, and the number that match. If that is less than `atLeast`, the next
     /// `append` reports that a long poll is waiting.

@@ -48,7 +48,7 @@ extension CompletedDelivery: LogRow {
         if delivery.fault?.end != nil { row["injected"] = true }
         if let hint { row["hint"] = .string(hint) }
         if let redirect = delivered.redirectNote { row["redirect"] = .string(redirect) }
-        if isUndone { row["undone"] = true }
+        if undoneBy != nil { row["undone"] = true }
         return row
     }
 

@@ -6,16 +6,33 @@ import WireJSON
 struct DeliveryLog: WorldObserver {
     let rows: BoundedLog<CompletedDelivery>
 
-    init(in budget: LogBudget) { rows = BoundedLog(in: budget) }
+    let failed: FailedWebhooks
+
+    init(in budget: LogBudget) { (rows, failed) = (BoundedLog(in: budget), FailedWebhooks(in: budget)) }
 
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
-        _ = rows.append(delivery, id: delivery.id)
+        var row = delivery
+        row.generation = turn.generation
+        _ = rows.append(row, id: row.id)
+        failed.add(row)
     }
 
-    func didReset(in turn: ObservedTurn) { rows.clear() }
+    func didReset(in turn: ObservedTurn) {
+        rows.clear()
+        failed.clear()
+    }
 
-    func markUndone(_ webhooks: Range<Delivery.ID>) {
-        rows.changeAll { if webhooks.contains($0.delivery.id) { $0.isUndone = true } }
+    /// Marks the webhooks that an undo or a redo has taken back. Those that it has brought back lose their mark.
+    func mark(_ reversal: Reversal) {
+        for log in [rows, failed.rows] {
+            log.changeAll { row in
+                if row.undoneBy == reversal.takenBack {
+                    row.undoneBy = nil
+                } else if row.undoneBy == nil, reversal.webhooks.contains(row.delivery.id) {
+                    row.undoneBy = reversal.number
+                }
+            }
+        }
     }
 
     static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
@@ -56,9 +73,13 @@ struct DeliveryLog: WorldObserver {
 
     /// Sends a webhook of the log once more, and returns its new row.
     static func sendAgain(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        let earlier: CompletedDelivery
-        do { earlier = try row(context) } catch { return error.response }
-        let completed = await actor.deliverNow(actor.turn.world.again(earlier.delivery))
+        let delivery: Delivery
+        do {
+            let earlier =
+                try context.world.deliveries.failed.rows.find(context.parameters.number("id") ?? 0) ?? row(context)
+            delivery = try actor.turn.world.resending(earlier.delivery)
+        } catch { return .control(error: error) }
+        let completed = await actor.deliverNow(delivery)
         guard completed.id != 0 else { return ControlError.superseded.response }
         actor.worldChanged()
         return ControlResponse.json(.object(completed.summary))

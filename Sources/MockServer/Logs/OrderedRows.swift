@@ -29,6 +29,16 @@ struct OrderedRows<Row: LogRow> {
         return ordered.removeFirst()
     }
 
+    mutating func find(_ id: Int64) -> Row? {
+        let rows = sorted()
+        var (low, high) = (0, rows.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if rows[offset: middle].id < id { low = middle + 1 } else { high = middle }
+        }
+        return low < rows.count && rows[offset: low].id == id ? rows[offset: low] : nil
+    }
+
     /// Moves the late rows to their positions, and returns all.
     mutating func sorted() -> CircularBuffer<Row> {
         guard let first = late.min?.row.id else { return ordered }

@@ -27,6 +27,7 @@ function exampleRequest(example, marker, signal) {
     if (!request.headers.has(name)) throw new Error(`A browser cannot send the header ${name}`);
   }
   request.headers.set(MARKER, marker);
+  request.headers.set("X-Mock-Viewer", "web UI");        // so that Undo never takes it for the application's
   return request;
 }
 

@@ -144,7 +144,7 @@ function drawSay() { keepingSelection($("say"), drawSayText); }
 function drawSayText() {
   const say = $("say"), { aim, moving, said, clock } = state;
   const isUnread = !aim?.held && $("until").value.trim() !== "";
-  const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undoTime, online, !!state.loaded, clock?.mode];
+  const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undoTime, state.redoTime, online, !!state.loaded, clock?.mode];
   if (facts.every((fact, i) => fact === saying[i])) return;  // a button that is drawn anew loses the click
   saying = facts;
   const act = (words, key, onclick, kind = "act") => h("button", { class: kind, onclick }, words, key && h("kbd", {}, key));
@@ -155,7 +155,7 @@ function drawSayText() {
   else if (isUnread) drawNote(["Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours"]);
   else drawNote(said ?? [!online && state.loaded ? "The clock can be moved once the connection is back"
     : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable"],
-    state.undoTime && online ? act("Undo", "", () => undo()) : "");
+    state.undoTime && online ? act("Undo", "", () => reverse("undo")) : "", state.redoTime && online ? act("Redo", "", () => reverse("redo")) : "");
 }
 
 // ---- the buttons: a look at one previews, a click moves ----------------------------------------------------------------

@@ -83,7 +83,8 @@ function askToReset() {
 $("resetNow").addEventListener("click", async () => {
   try {
     const { message, warnings } = await call("POST", "seed/reload");
-    Object.assign(state, { undoTime: null, said: [message] });
+    await LOAD.history();
+    state.said = [message];
     if (state.open) open(state.open);
     drawSay();
     speak(message);

@@ -4,10 +4,10 @@
 const LOAD = {
   async clock() { takeClock(await call("GET", "clock")); await LOAD.history(); },
   async history() {
-    const { undo } = await call("GET", "clock/history");
+    const { undo, redo } = await call("GET", "clock/history");
     // The note is about the last move, and another tab or a terminal may have made a new one or taken it back.
-    if (undo !== state.undoTime && !state.moving) state.said = null;
-    state.undoTime = undo; drawSay();
+    if ((undo !== state.undoTime || redo !== state.redoTime) && !state.moving) state.said = null;
+    state.undoTime = undo; state.redoTime = redo; drawSay();
   },
   async jobs() {
     const { jobs, total, notices = [] } = await call("GET", `jobs?limit=${MOST_ROWS}`);
@@ -57,10 +57,10 @@ const LOAD = {
     drawTabs(); drawList(); drawDetails(); enterResults(searched);
   },
 };
-/** The zone of most jobs, unless somebody chose another. */
+/** The zone of most jobs when the page opens. It stays until somebody chooses another. */
 function chooseZone() {
   const { jobs } = state, count = Map.groupBy(jobs, job => job.timezone);
-  if (!state.zoneChosen && !address.get("zone")) {
+  if (!state.zone) {
     state.zone = [...count.keys()].sort((a, b) => count.get(b).length - count.get(a).length)[0] || Intl.DateTimeFormat().resolvedOptions().timeZone;
   }
   const zones = new Set([state.zone, ...count.keys(), "UTC"]), key = [...zones].join();

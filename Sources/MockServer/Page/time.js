@@ -20,7 +20,7 @@ const state = {
   zoom: +address.get("zoom") || ZOOMS.Day, pan: 0, panTo: null,
   aim: null,                                             // {at, held, runs, total}: the time being chosen
   moving: null,                                          // {to, fired}: an advance under way
-  said: null, undoTime: null, cursor: null, limit: innerWidth < 900 ? 20 : 100,
+  said: null, undoTime: null, redoTime: null, cursor: null, limit: innerWidth < 900 ? 20 : 100,
 };
 
 // ---- elements: text stays text, nothing here parses markup -----------------------------------------
@@ -125,13 +125,17 @@ function span(ms) {
   return many(days, "day") + (days < 7 && hours ? ` ${hours} h` : "");
 }
 
-/** What somebody types: "Monday 9am", "tomorrow 18:30", "1 April", "in 2 hours", "2026-04-01T09:00Z". The next such time, or NaN when
+/** What somebody types: "Monday 9am", "tomorrow 18:30", "1 April", "in 2 hours", "31d", "2026-04-01T09:00Z". The next such time, or NaN when
     there is none, or a single word is not understood. */
 function readTime(text) {
   text = text.trim().toLowerCase();
   if (/^\d{4}-\d\d-\d\dt.*(z|[+-]\d\d:?\d\d)$/.test(text)) return Date.parse(text.toUpperCase());
   const start = +local(now()), today = Math.floor(start / DAY) * DAY;
-  const [, count, unit] = /^(?:in |\+)(\d{1,4}) ?(min|minutes?|h|hours?|d|days?|w|weeks?)$/.exec(text) || [];
+  const [, count, unit] = /^(?:in |\+)?(\d{1,4}) ?(min|minutes?|h|hours?|d|days?|w|weeks?|mo|months?)$/.exec(text) || [];
+  if (unit?.startsWith("mo")) {                          // a month that is too short ends at its last day
+    const date = new Date(today), year = date.getUTCFullYear(), month = date.getUTCMonth() + +count;
+    return fromLocal(Math.min(Date.UTC(year, month, date.getUTCDate()), Date.UTC(year, month + 1, 0)) + start - today);
+  }
   if (count) return "mh".includes(unit[0]) ? now() + count * (unit[0] === "m" ? MINUTE : HOUR) : fromLocal(start + count * (unit[0] === "d" ? 1 : 7) * DAY);
 
   const words = text.replace(/ (?=[ap]m\b)/, "").replace(/^([\d-]{10})t/, "$1 ").split(/[\s,]+/).filter(word => !/^(at|on|of)$/.test(word));

@@ -1,14 +1,22 @@
 "use strict";
-// Undo restores the whole world. The server keeps the moves, and refuses at first if more has changed than the clock.
+// Undo and Redo restore the whole world. The server keeps the copies, and refuses at first after a later write.
 
-async function undo(force = false) {
+let reversing = "undo";
+/** `action` is "undo" or "redo". */
+async function reverse(action, force = false) {
   try {
-    takeClock((await call("POST", "clock/undo", { force })).clock);
+    const { clock, takenBack, reset } = await call("POST", `clock/${action}`, { force });
+    takeClock(clock);
     await LOAD.history();
-    state.said = [`Back at ${fullText(now())}`];
+    const time = fullText(now());
+    state.said = [action === "redo" ? `Redone, at ${time}` : reset ? `The reset is undone, at ${time}` : `Back at ${time}`,
+      takenBack && `(taken back from your application: ${takenBack.join(", ")})`];
     speak(state.said[0]);
   } catch (error) {
     if (error.status !== 412) return fail(error);
+    reversing = action;
+    put($("undoTitle"), action === "undo" ? "Undo the later writes too?" : "Discard the later writes?");
+    put($("undoNow"), action === "undo" ? "Undo everything" : "Discard and redo");
     put($("undoChanges"), `${capital(error.message)}.`);
     return $("undo").showModal();
   }
@@ -16,4 +24,4 @@ async function undo(force = false) {
   everything();
 }
 
-$("undoNow").addEventListener("click", () => undo(true));
+$("undoNow").addEventListener("click", () => reverse(reversing, true));

@@ -41,7 +41,7 @@ final class Recorder: Clearable, WorldObserver {
         // A world that opens its database runs what is overdue.
         if resumed != nil { _ = window.append(.tick, at: world.now(wall: wall), wall: wall) }
         if budget.maximumRows == 0 { window.dropAll(because: "the server keeps no logs") }
-        contents = Mutex(Contents(window: window))
+        contents = Mutex(Contents(window: window, lastMoveBeforeCheckpoint: world.lastMoveNumber))
     }
 
     deinit { budget.left(ObjectIdentifier(self)) }
@@ -135,11 +135,12 @@ final class Recorder: Clearable, WorldObserver {
 
     // MARK: Starting again
 
-    /// Records an undo. If a replay would lack the move, the recording begins again with the restored world.
-    func addUndo(of undone: UndoneMoves, body: JSON, _ response: HTTPResponse, in turn: ObservedTurn) {
+    /// Records an undo or a redo. If a replay would lack what it takes back, the recording begins again with the restored
+    /// world.
+    func add(_ reversal: Reversal, by call: ControlCall, _ response: HTTPResponse, in turn: ObservedTurn) {
         guard isEnabled else { return }
-        if undone.firstNumber > contents.withLock(\.lastMoveBeforeCheckpoint) {
-            let request = HTTPRequest(method: "POST", path: "/clock/undo", body: body.serialized())
+        if reversal.takenBack > contents.withLock(\.lastMoveBeforeCheckpoint) {
+            let request = HTTPRequest(method: "POST", path: call.path, body: call.body.json.serialized())
             return complete(append(.request(.control, request), in: turn), with: response, in: turn)
         }
         contents.withLock { $0.window.dropAll(because: "an undo has gone back beyond its start") }
@@ -189,7 +190,8 @@ final class Recorder: Clearable, WorldObserver {
         var start = Recording(world: name, options: turn.world.options, began: turn.wall)
         start.lastDeliveryID = before.deliveries
         start.checkpoint = turn.world.checkpointAfterReset(lastWebhookID: before.webhooks)
-        contents.withLock { $0 = Contents(window: RecordingWindow(start)) }
+        let lastMove = turn.world.lastMoveNumber
+        contents.withLock { $0 = Contents(window: RecordingWindow(start), lastMoveBeforeCheckpoint: lastMove) }
     }
 
     func clear() {

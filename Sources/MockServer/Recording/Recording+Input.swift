@@ -40,17 +40,10 @@ extension WorldInput.Kind {
 extension HTTPRequest {
     /// Rebuilds the HTTP request of a control call. Only the header `Host` is kept, so the admin token is not recorded.
     fileprivate init(repeating call: ControlCall) {
-        var path = call.operation.pathTemplate
-        var query: [(name: String, value: String)] = []
-        for (name, value) in call.parameters.json.objectValue ?? [:] {
-            let text = value.stringValue ?? value.text
-            if call.operation.pathTemplate.contains("{\(name)}") {
-                path = path.replacing("{\(name)}", with: PercentEncoding.segment(text))
-            } else {
-                query.append((name, text))
-            }
-        }
-        self.init(method: call.operation.method, path: path, query: query)
+        let query = (call.parameters.json.objectValue ?? [:]).members
+            .filter { !call.operation.pathTemplate.contains("{\($0.key)}") }
+            .map { (name: $0.key, value: $0.value.stringValue ?? $0.value.text) }
+        self.init(method: call.operation.method, path: call.path, query: query)
         if let host = call.host { headers.append(("Host", host)) }
         switch call.rawBody {
         case .bytes(let bytes): body = bytes

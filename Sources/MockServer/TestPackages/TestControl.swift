@@ -12,7 +12,7 @@ enum TestControl {
         try setUp.environment.check(worlds.webhookHosts)
         let name = body.text("name") ?? body.text("place").map(worlds.unnamedTests.nextName)
         worlds.reopen(context.name)
-        let world = try await worlds.open(context.name, awaitsSeed: true)
+        let world = try await worlds.open(context.name, awaitsSeed: true, isForTest: true)
         world.test.begin(setUp)
         world.reports.beginTest(named: name, isCounted: body.flag("counted"))
         try world.reports.accept(as: setUp.strictMode)

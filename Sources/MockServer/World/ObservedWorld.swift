@@ -9,6 +9,8 @@ struct ObservedTurn {
 
     /// What the world's clock shows.
     var now: Instant { world.now(wall: wall) }
+    /// Each webhook reads this, and a key path would be slow.
+    var generation: Int { world.generationOfWorld }
 }
 
 /// Gives read access to every property of a world, and to those of its methods that change nothing.
@@ -19,6 +21,8 @@ struct ObservedWorld {
     fileprivate init(_ world: World) { self.world = world }
 
     subscript<Value>(dynamicMember property: KeyPath<World, Value>) -> Value { world[keyPath: property] }
+
+    fileprivate var generationOfWorld: Int { world.generation }
 
     fileprivate func now(wall: Instant) -> Instant { world.now(wall: wall) }
 

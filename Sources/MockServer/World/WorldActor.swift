@@ -21,8 +21,6 @@ actor WorldActor {
     private let polls = LongPolls()
     let moves: ClockMoves
     private let webhooks: ScheduledWebhooks
-    /// The calls of `deliverNow` that are under way.
-    private var awaitedWebhooks = 0
     private var alarm = Alarm()
     private let chosenLane = Mutex<LongWork?>(nil)
 
@@ -47,7 +45,7 @@ actor WorldActor {
     var openDeliveryCount: Int { webhooks.openCount }
 
     /// The requests that sleep until a webhook ends, a worker reports or the world changes.
-    var sleepingRequestCount: Int { polls.sleeperCount + moves.sleeperCount + awaitedWebhooks }
+    var sleepingRequestCount: Int { polls.sleeperCount + moves.sleeperCount + world.awaitedWebhooks }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
     var isStopped: Bool { moves.stopResponse != nil }
@@ -207,8 +205,8 @@ actor WorldActor {
         let start = clock.uptime
         let number = webhooks.numbers.next()
         let delivery = prepared(delivery)
-        awaitedWebhooks += 1
-        defer { awaitedWebhooks -= 1 }
+        world.awaitedWebhooks += 1
+        defer { world.awaitedWebhooks -= 1 }
         let delivered = await ExtraWebhooks(clock: clock).deliver(delivery, sinkResponse: sinkResponse, through: self)
         guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
         webhooks.numbers.close(number)
@@ -259,6 +257,14 @@ actor WorldActor {
         return completed
     }
 
+    /// Only the log gets a webhook that an undo has abandoned, because it has neither failed nor succeeded.
+    func logAbandoned(_ delivery: Delivery, after took: Duration, in log: DeliveryLog) {
+        let id = webhooks.numbers.next()
+        webhooks.numbers.close(id)
+        let row = CompletedDelivery(id: id, delivery: delivery, delivered: Delivered(outcome: .cancelled), took: took)
+        _ = log.rows.append(row, id: id)
+    }
+
     // MARK: After a call
 
     /// Call this after anything that may have changed the world, and at the start to resume work from before a restart.
@@ -276,6 +282,7 @@ actor WorldActor {
             // The request may have run the work that the old alarm was set for, so long polls must check again.
             polls.worldChanged()
         }
+        world.storeChanges()
         hooks.observers.takeNotices(of: world)
         logFailures()
         for each in hooks.observers { each.didChange(in: turn.observed) }

@@ -79,8 +79,10 @@ struct CompletedDelivery: Sendable {
     let delivery: Delivery
     let delivered: Delivered
     let took: Duration
-    /// Whether an undo has taken its run back.
-    var isUndone = false
+    /// The number of the undo or the redo that has taken its run back.
+    var undoneBy: Int?
+    /// The world's generation when it was logged.
+    var generation = 0
 }
 
 extension [any WorldObserver] {

@@ -21,7 +21,8 @@ final class ServedWorld: Sendable {
     let inputFiles: @Sendable () -> [String]
 
     /// - Parameter awaitsSeed: The world loads its seed after the settings and the clock that a test sets next.
-    init(name: WorldName, options: WorldOptions, awaitsSeed: Bool, _ recipe: Worlds.Recipe) throws {
+    /// - Parameter file: Where the world is stored.
+    init(name: WorldName, options: WorldOptions, awaitsSeed: Bool, file: WorldsFile?, _ recipe: Worlds.Recipe) throws {
         let instruments = recipe.instruments
         let replayed = name == .default ? instruments.replay : nil
         let path = name == .default ? recipe.databasePath : nil
@@ -33,9 +34,13 @@ final class ServedWorld: Sendable {
             world = try World(at: checkpoint, options: chosen, document: recipe.document, wall: began)
         } else if replayed?.awaitsSeed ?? awaitsSeed {
             world = try World(awaitingSeed: chosen, sharing: recipe.seededStore, document: recipe.document, wall: began)
+            world.stored = file.map { StoredWorld(name: name.text, in: $0) }
         } else {
-            world = try World(options: chosen, databasePath: path, document: recipe.document, wall: began)
+            world = try World(
+                options: chosen, databasePath: path, stored: file.map { StoredWorld(name: name.text, in: $0) },
+                document: recipe.document, wall: began)
         }
+        world.historyMemory = recipe.historyMemory
 
         flaskPrefix = WorldPrefix(world.awaitsSeed ? chosen.initialFlaskPrefix : world.flaskPrefix)
         requests = RequestLog(in: recipe.logBudget)

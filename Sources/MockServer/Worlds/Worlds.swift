@@ -4,12 +4,13 @@ import MockCore
 import Sockets
 import Synchronization
 
-/// The worlds of one server. The default world is created at the start, and each named world on first use.
+/// The worlds of one server. The default world is created at the start, and each named world on first use. That
+/// is also when a stored world is read, unless it has jobs that run by themselves.
 final class Worlds: Sendable {
     /// The configuration and shared services from which every world of a server is created.
     struct Recipe: Sendable {
         var options: WorldOptions
-        /// The default world's database file. All other worlds are in memory.
+        /// The default world's database file. All other worlds are in memory, and are stored beside it.
         var databasePath: String?
         var document: APIDocument
         var clock: WallClock
@@ -22,6 +23,7 @@ final class Worlds: Sendable {
         let logBudget: LogBudget
         let seededStore = SeededStore()
         let aliases = WorldAliases()
+        let historyMemory = HistoryMemory()
         var instruments = Instruments()
         var certificate: ServerCertificate?
     }
@@ -45,6 +47,8 @@ final class Worlds: Sendable {
 
     private struct Registry {
         var places: [WorldName: Place] = [:]
+        /// The stored worlds that have not been read yet, each with whether it has jobs that run by themselves.
+        var unread: [WorldName: Bool] = [:]
         var isStopped = false
         /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
         var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
@@ -55,6 +59,7 @@ final class Worlds: Sendable {
     let loadsSeedQuickly: Bool
     let unnamedTests = UnnamedTests()
     private let recipe: Recipe
+    private let file: WorldsFile?
     private let registry = Mutex(Registry())
     private let givesMemoryBack = Atomic(false)
 
@@ -62,12 +67,26 @@ final class Worlds: Sendable {
     init(_ recipe: Recipe) throws {
         self.recipe = recipe
         loadsSeedQuickly = recipe.options.seed.isSmall
-        let world = try Self.make(.default, recipe)
-        registry.withLock { $0.places[.default] = .made(world) }
+        file = recipe.databasePath.map(WorldsFile.init(beside:))
+        let world = try Self.make(.default, recipe, file: file)
+        let stored = try file?.worlds() ?? []
+        registry.withLock { registry in
+            for (text, isRunning) in stored { if let name = WorldName(text) { registry.unread[name] = isRunning } }
+            registry.unread[.default] = nil
+            registry.places[.default] = .made(world)
+        }
     }
 
     /// Gives the default world its first turn, which sets its alarm and passes on the findings about its seed.
-    func start() async { await find(.default)?.actor.worldChanged() }
+    /// The stored worlds with running jobs follow in the background.
+    func start() async {
+        await find(.default)?.actor.worldChanged()
+        let running = registry.withLock { $0.unread.filter(\.value).keys }
+        guard !running.isEmpty else { return }
+        Task(executorPreference: LongWork.threads) {
+            for name in running.sorted() where !self.registry.withLock({ $0.isStopped }) { _ = self.find(name) }
+        }
+    }
 
     var certificate: ServerCertificate? { recipe.certificate }
     var aliases: WorldAliases { recipe.aliases }
@@ -75,6 +94,9 @@ final class Worlds: Sendable {
     /// The world of that name, if there is one.
     func find(_ name: WorldName) -> ServedWorld? {
         let name = aliases.resolve(name)
+        let (place, isUnread) = registry.withLock { ($0.places[name], $0.unread[name] != nil) }
+        guard isUnread else { return place?.world }
+        do { try create(name) } catch { recipe.logger.error("\(error.error); \(error.hint)") }
         return registry.withLock { $0.places[name] }?.world
     }
 
@@ -86,9 +108,14 @@ final class Worlds: Sendable {
     /// Returns the world of that name, and creates it if it does not exist yet.
     ///
     /// - Parameter awaitsSeed: A new world loads its seed after the settings and the clock that the caller sets next.
-    func open(_ name: WorldName, awaitsSeed: Bool = false) async throws(WorldProblem) -> ServedWorld {
+    /// - Parameter isForTest: A new world is not stored.
+    func open(_ name: WorldName, awaitsSeed: Bool = false, isForTest: Bool = false) async throws(WorldProblem)
+        -> ServedWorld
+    {
         if let world = find(name) { return world }
-        let world = try await loadsSeedQuickly || awaitsSeed ? makeHere(name, awaitsSeed: awaitsSeed) : makeAside(name)
+        let world =
+            try await loadsSeedQuickly || awaitsSeed
+            ? makeHere(name, awaitsSeed: awaitsSeed, isForTest: isForTest) : makeAside(name)
         await world.actor.worldChanged()
         return world
     }
@@ -103,8 +130,10 @@ final class Worlds: Sendable {
 
     /// Creates a world on the caller's thread. Two concurrent callers may each create one, but both get the one that
     /// was registered first.
-    private func makeHere(_ name: WorldName, awaitsSeed: Bool) async throws(WorldProblem) -> ServedWorld {
-        let world = try make(name, awaitsSeed: awaitsSeed).get()
+    private func makeHere(_ name: WorldName, awaitsSeed: Bool, isForTest: Bool) async throws(WorldProblem)
+        -> ServedWorld
+    {
+        let world = try make(name, awaitsSeed: awaitsSeed, isForTest: isForTest).get()
         return try await place(name) { .made(world) }.finished()
     }
 
@@ -125,31 +154,56 @@ final class Worlds: Sendable {
             if registry.closed.recent.contains(name.number) || registry.closed.older.contains(name.number) {
                 throw .testEnded(name)
             }
-            guard registry.places.count <= recipe.limit else { throw .tooMany(limit: recipe.limit) }
+            let isStored = registry.unread.removeValue(forKey: name) != nil
+            guard isStored || registry.places.count + registry.unread.count <= recipe.limit else {
+                throw .tooMany(limit: recipe.limit)
+            }
             let place = new()
             registry.places[name] = place
             return place
         }
     }
 
-    private func make(_ name: WorldName, awaitsSeed: Bool = false) -> Result<ServedWorld, WorldProblem> {
-        Result { try Self.make(name, recipe, awaitsSeed: awaitsSeed) }.mapError { .cannotMake(name, "\($0)") }
+    private func make(_ name: WorldName, awaitsSeed: Bool = false, isForTest: Bool = false) -> Result<
+        ServedWorld, WorldProblem
+    > {
+        // A stored world that cannot be read is never replaced by a new one.
+        let isStored = registry.withLock { $0.unread[name] != nil }
+        let file = isStored || !isForTest && !name.isOfContractSuite ? file : nil
+        return Result { try Self.make(name, recipe, file: file, awaitsSeed: awaitsSeed && !isStored) }.mapError {
+            .cannotMake(name, "\($0)")
+        }
     }
 
     /// The names of all worlds, with the default world first.
     var names: [WorldName] {
-        let names = registry.withLock { Array($0.places.keys) }
+        let names = registry.withLock { Array($0.places.keys) + $0.unread.keys }
         return [.default] + names.filter { $0 != .default }.sorted()
     }
 
     /// Deletes a world, and returns whether it did. The default world cannot be deleted.
     func drop(_ name: WorldName) async -> Bool {
-        if name != .default { aliases.removeAll(of: name) }
-        guard name != .default, let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
+        guard name != .default else { return false }
+        aliases.removeAll(of: name)
+        let wasStored = await removeFromFile(name)
+        guard let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
             let world = try? await place.finished()
-        else { return false }
+        else { return wasStored }
         await world.actor.stop(with: AdminProblem.dropped.response, isDeleted: true)
         giveMemoryBack()
+        return true
+    }
+
+    /// Returns whether the world was stored. The name is still taken meanwhile, so no new world reads the old rows.
+    private func removeFromFile(_ name: WorldName) async -> Bool {
+        guard let file else { return false }
+        let (place, isUnread) = registry.withLock { ($0.places[name], $0.unread[name] != nil) }
+        let wasStoring = await (try? place?.finished())?.withTurn { $0.world.stopStoring() }
+        guard isUnread || wasStoring == true else { return false }
+        do { try file.remove(name.text) } catch {
+            recipe.logger.error("the deleted world \(name) will be back at the next start: \(error)")
+        }
+        registry.withLock { $0.unread[name] = nil }
         return true
     }
 
@@ -199,26 +253,33 @@ final class Worlds: Sendable {
         return await world.withTurn { $0.world.hasLostDatabase } ? AdminProblem.lostDatabase.response : nil
     }
 
-    /// Called after the last request, so that the database file is complete without its write-ahead log.
+    /// Called after the last request, so that the files are complete without their write-ahead logs.
     func closeDatabase() async {
-        do { try await find(.default)?.withTurn { try $0.world.writeHeldOutcomes() } } catch {
-            recipe.logger.warning("some answered webhooks will be sent again at the next start: \(error)")
+        let places = registry.withLock { file == nil ? $0.places.filter { $0.key == .default } : $0.places }
+        for world in places.values.compactMap(\.world) {
+            do { try await world.withTurn { try $0.world.writeHeldOutcomes() } } catch {
+                recipe.logger.warning("some answered webhooks will be sent again at the next start: \(error)")
+            }
+            do { try await world.withTurn { try $0.world.saveTickingClock(wall: $0.wall) } } catch {
+                recipe.logger.warning("the clock will be earlier at the next start: \(error)")
+            }
+            await world.withTurn { $0.world.storeChanges() }
         }
-        do { try await find(.default)?.withTurn { try $0.world.saveTickingClock(wall: $0.wall) } } catch {
-            recipe.logger.warning("the clock will be earlier at the next start: \(error)")
-        }
+        file?.close()
         do { try await find(.default)?.withTurn { try $0.world.closeDatabase() } } catch {
             if (error as? DatabaseError)?.isLostFile == true { return recipe.logger.error("\(error)") }
             recipe.logger.warning("keep the -wal file with the database, because it still holds data: \(error)")
         }
     }
 
-    private static func make(_ name: WorldName, _ recipe: Recipe, awaitsSeed: Bool = false) throws -> ServedWorld {
+    private static func make(_ name: WorldName, _ recipe: Recipe, file: WorldsFile?, awaitsSeed: Bool = false) throws
+        -> ServedWorld
+    {
         var options = recipe.options
         options.baseURL += name.basePath
         // Worlds are isolated, so each has its own backup folder and derives its secrets from its own random seed.
         options.backupDirectory += name.folder
         if name != .default { options.randomSeed ^= name.number }
-        return try ServedWorld(name: name, options: options, awaitsSeed: awaitsSeed, recipe)
+        return try ServedWorld(name: name, options: options, awaitsSeed: awaitsSeed, file: file, recipe)
     }
 }

@@ -9,7 +9,7 @@ struct AdvanceCommand: ParsableCommand {
         usage: "scheduler0-mock advance (<duration> | --next | --to <date>) [options]",
         discussion: "A running clock is frozen first. Ctrl-C stops the advance at the time it has reached.")
 
-    @Argument(help: "How far to advance, such as 90s, 1h30m or 7d.")
+    @Argument(help: "How far to advance, such as 90s, 1h30m, 7d or 1mo. Months follow the calendar in UTC.")
     var duration: String?
 
     @Flag(help: "Advance to the next run of any job.")
@@ -26,7 +26,7 @@ struct AdvanceCommand: ParsableCommand {
     func run() throws {
         var target: JSONObject
         switch (duration, next, to) {
-        case (let duration?, false, nil): target = ["by": .string(duration)]
+        case (let duration?, false, nil): target = Self.target(after: duration)
         case (nil, true, nil): target = ["next": 1]
         case (nil, false, let date?): target = ["to": .string(date)]
         default: throw CommandFailure.cannotStart("advance takes one of: a duration such as 1h, --next, --to DATE")
@@ -42,10 +42,9 @@ struct AdvanceCommand: ParsableCommand {
             try client.callAndWait("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
         }
         // The move begins with the freeze, so that an undo lets the clock run again.
-        let undoable = "?undoable=true"
-        let path = "clock/advance" + (isFrozen ? undoable : "")
+        let path = "clock/advance?byJob=true&undoable=\(isFrozen)"
         if !isFrozen {
-            let now = try Remote.Clock(from: client.callAndWait("PUT", "clock\(undoable)", ["mode": "frozen"])).now
+            let now = try Remote.Clock(from: client.callAndWait("PUT", "clock?undoable=true", ["mode": "frozen"])).now
             client.note("The clock is now frozen at \(now); \(client.hint("clock real")) restarts it.")
         }
         let result = try AdvanceResult(client, waitsForWorkers: waitForWorkers) {
@@ -69,6 +68,14 @@ struct AdvanceCommand: ParsableCommand {
         } else if !isFrozen {
             client.note("\(client.hint("undo")) takes this advance back, and lets the clock run again.")
         }
+    }
+
+    /// Months have no fixed length, so the server gets them separately.
+    private static func target(after duration: String) -> JSONObject {
+        guard let match = duration.wholeMatch(of: /([0-9]{1,9})mo([0-9].*)?/), let months = Int64(match.1) else {
+            return ["by": .string(duration)]
+        }
+        return ["months": .int(months), "by": .string(String(match.2 ?? "0s"))]
     }
 
     /// On a terminal, many jobs with the same reason share a line.

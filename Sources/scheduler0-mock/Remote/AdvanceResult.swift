@@ -19,7 +19,22 @@ struct AdvanceResult {
         var hasTrouble: Bool { failed > 0 || isRetrying }
     }
 
-    private typealias Count = (finished: Int64, failed: Int64)
+    /// A row of `GET clock/advance`.
+    private struct AdvancedJob: ResponseValue {
+        let id: Remote.JobID
+        let label: String
+        let job: Remote.Job?
+        let succeeded: Int64
+        let failed: Int64
+
+        init(from field: ResponseField) throws {
+            id = try field.required("jobId")
+            label = try field.required("label")
+            job = try field.optional("job")
+            succeeded = try field.required("succeeded")
+            failed = try field.required("failed")
+        }
+    }
 
     let response: Remote.Advance
     let rows: [Row]
@@ -39,48 +54,29 @@ struct AdvanceResult {
     /// The outcomes that the server still holds, and so has not counted, because the advance was cut short.
     private var held: [Remote.Run] { rows.compactMap { $0.job?.held } }
 
-    /// Compares the history of the jobs before and after `advance`.
+    /// - Parameter advance: It must ask the server to count the runs by job.
     init(_ client: ControlClient, waitsForWorkers: Bool, advance: () throws -> Remote.Advance) throws {
-        let start = try client.clock().now.instant
         let lastDelivery = try client.newestID(in: "deliveries")
-        let before = try client.jobList().jobs.map { ListedJob($0) }
-        let unfinished = before.compactMap(\.unfinishedRun)
-        let from = unfinished.reduce(start, min) - Span(milliseconds: 1)
-        // If the clock was set back, the history already has runs that are later than `start`.
-        let latest = before.compactMap { $0.last?.at.instant }.reduce(start, max)
-        let earlier = try Self.counts(of: before, from: from, to: latest, client)
         let earlierFailures = try client.failures()
-
         let response = try advance()
+        let counted = try client.call("GET", "clock/advance")
+        let jobs = try counted.required("jobs", as: [AdvancedJob].self)
         let failures = try Self.added(to: earlierFailures, in: client.failures())
-        let after = try client.jobList().jobs.map { ListedJob($0) }
-        let counts = try Self.counts(of: after, from: from, to: max(latest, response.to.instant), client)
         let causes = failures.filter { $0.state == "failed" }.map { ($0.jobID, $0.reason) }
-        let webhooks = try client.webhooks(
-            matching: "outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.maximumRows)")
-        let reasons = try Self.failureReasons(of: after, webhooks: webhooks, waitsForWorkers, client)
+        let webhooks = try Self.failedWebhooks(since: lastDelivery, client)
+        let reasons = try Self.failureReasons(of: jobs.compactMap(\.job), webhooks: webhooks, waitsForWorkers, client)
             .merging(Dictionary(causes) { $1 }) { detailed, _ in detailed }
-
-        func row(_ id: Remote.JobID, label: String, job: ListedJob?) -> Row {
-            let old: Count = earlier[id] ?? (0, 0)
-            var new: Count = counts[id] ?? (0, 0)
-            if let held = job?.held {
-                new.finished += 1
-                if held.hasFailed { new.failed += 1 }
-            }
-            return Row(
-                id: id, label: label, job: job, finished: new.finished - old.finished, failed: new.failed - old.failed,
-                reason: reasons[id])
-        }
         let open = response.isCutShort ? try client.openWebhooks() : Remote.OpenWebhooks.none
-        let existing = after.map { row($0.id, label: $0.label, job: ListedJob($0.row, open: open)) }
-        let labels = Dictionary(before.map { ($0.id, $0.label) }) { first, _ in first }
-        let deletedIDs = Set(counts.keys).subtracting(after.map(\.id)).sorted()
-        let deleted = deletedIDs.map { row($0, label: labels[$0] ?? "(deleted)", job: nil) }
-
         self.response = response
-        rows = (existing + deleted).filter { $0.runs > 0 }
-        continued = Int64(unfinished.count)
+        rows = jobs.map { row in
+            let job = row.job.map { ListedJob($0, open: open) }
+            let failed = row.failed + (job?.held?.hasFailed == true ? 1 : 0)
+            let succeeded = row.succeeded + (job?.held?.hasFailed == false ? 1 : 0)
+            return Row(
+                id: row.id, label: PlainText.short(row.label, 40), job: job, finished: succeeded + failed,
+                failed: failed, reason: reasons[row.id])
+        }
+        continued = try counted.required("continued")
         hasFailedWebhooks = webhooks.contains { !$0.isInjected }
         hints = RunCommand.hints(of: webhooks)
         remarks = Self.remarks(in: try client.webhooks(matching: "since=\(lastDelivery)&limit=1000"))
@@ -107,29 +103,19 @@ struct AdvanceResult {
         }
     }
 
-    private static func counts(of jobs: [ListedJob], from: Instant, to: Instant, _ client: ControlClient) throws
-        -> [Remote.JobID: Count]
-    {
-        let path = "timeline?from=\(from)&to=\(to)&step=\(Span.days(365).milliseconds)"
-        let timeline = try client.call("GET", "\(path)&deleted=true")
-        func sum(_ marks: [Remote.TimelineMark]) -> Int64 { marks.compactMap(\.runs).reduce(0, +) }
-        var counts: [Remote.JobID: Count] = [:]
-        for lane in try timeline.required("lanes", as: [Remote.TimelineLane].self) {
-            counts[lane.jobID] = (sum(lane.pastMarks), sum(lane.marks.filter { $0.state == "failed" }))
-        }
-        // The history shows a run as failed from its first logged attempt on.
-        for job in jobs where job.isRetrying {
-            guard let last = job.last, last.hasFailed, last.at.instant == job.unfinishedRun else { continue }
-            counts[job.id]?.finished -= 1
-            counts[job.id]?.failed -= 1
-        }
-        return counts
+    /// A long advance fills the delivery log, so its early failures come from the list of failed runs.
+    private static func failedWebhooks(since last: Int64, _ client: ControlClient) throws -> [Remote.Webhook] {
+        let list = try client.call("GET", "deliveries?outcome=failed&since=\(last)&limit=\(ControlClient.maximumRows)")
+        let logged = try list.required("deliveries", as: [Remote.Webhook].self)
+        guard try list.optional("evicted", as: Int64.self) != nil else { return logged }
+        let failed = try client.call("GET", "deliveries/failed").required("deliveries", as: [Remote.Webhook].self)
+        return failed.filter { $0.id > last && $0.id < logged.first?.id ?? .max } + logged
     }
 
     /// Returns the reason for each job's failure, by job ID. Unless the advance waits for workers, a local executor's
     /// run can fail only because the executor has no lease.
     private static func failureReasons(
-        of jobs: [ListedJob], webhooks: [Remote.Webhook], _ waitsForWorkers: Bool, _ client: ControlClient
+        of jobs: [Remote.Job], webhooks: [Remote.Webhook], _ waitsForWorkers: Bool, _ client: ControlClient
     ) throws -> [Remote.JobID: String] {
         let now = try client.clock().now.instant
         var leases: [Int64?: String] = [:]
@@ -146,7 +132,7 @@ struct AdvanceResult {
             leases[executor.id] = "\(name): \(cause)"
         }
         var reasons: [Remote.JobID: String] = [:]
-        for job in jobs { reasons[job.id] = leases[job.row.executorID] }
+        for job in jobs { reasons[job.id] = leases[job.executorID] }
         for webhook in webhooks {
             var reason = "\(webhook.url): \(webhook.reason)\(webhook.faultSuffix)"
             if webhook.isInjected, let fault = webhook.fault { reason = "fault \(fault): \(webhook.reason)" }

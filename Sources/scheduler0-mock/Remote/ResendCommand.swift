@@ -8,9 +8,9 @@ struct ResendCommand: ParsableCommand {
         commandName: "resend", abstract: "Send webhooks again and print the receiver's responses.",
         usage: "scheduler0-mock resend (<webhook> ... | --failed) [options]",
         discussion: """
-            A webhook goes to the same URL as before, even if the executor or the forwarding has changed. The job's \
-            schedule and its last outcome do not change. If one of the IDs is unknown, nothing is sent. Exits 1 when a \
-            webhook fails.
+            A webhook has the same body as before, and goes to the executor's present URL with its present secret. The \
+            job's schedule and its last outcome do not change. If one of the IDs is unknown, nothing is sent. Exits 1 \
+            when a webhook fails.
             """)
 
     @Argument(
@@ -43,6 +43,12 @@ struct ResendCommand: ParsableCommand {
                 "The log has dropped its oldest \(PlainText.count(Int(evicted), "webhook", "webhooks")), so failures among them are not sent."
             )
         }
+        if try list.optional("unlogged", as: Bool.self) == true {
+            throw CommandFailure.cannotStart(
+                "runs have failed, but the delivery log lacks their webhooks, because a restart or a reset empties it; "
+                    + "\(client.hint("undo --all")) lets them happen again, and \(client.hint("run ID")) makes a new run"
+            )
+        }
         if ids.isEmpty {
             let isEmpty = try client.newestID(in: "deliveries") == 0 && client.openWebhooks().pending.isEmpty
             client.note(
@@ -64,10 +70,6 @@ struct ResendCommand: ParsableCommand {
             : ["Webhook \(original), sent again as \(id), \(outcome)"] + RunCommand.lines(sent)
         var result = SingleResult(json: sent.json, lines: lines, hasFailed: sent.hasFailed)
         if failed, let hint = sent.hint { result.notes.append("Hint: \(hint).") }
-        if let url = try client.forwardedURL(ofExecutor: sent.executorID), url != sent.url {
-            result.notes.append(
-                "A webhook keeps its URL. New ones are forwarded to \(url); 'scheduler0-mock run' sends one.")
-        }
         return result
     }
 }

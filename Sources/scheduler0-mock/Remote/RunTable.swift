@@ -9,12 +9,8 @@ struct RunTable {
 
     var lines: [String] {
         let rows = result.rows
-        let counted = rows.reduce(0) { $0 + $1.runs }
-        guard counted > 0 else { return [] }
-        let lines = Terminal.current != nil && rows.count > Terminal.maximumRows ? failures : Self.table(rows)
-        guard counted < result.response.fired else { return lines }
-        return lines
-            + Terminal.fitted("The table counts only the \(counted) finished runs that are still in the history.")
+        guard !rows.isEmpty else { return [] }
+        return Terminal.current != nil && rows.count > Terminal.maximumRows ? failures : Self.table(rows)
     }
 
     /// The runs that never began, which the table and the totals leave out.

@@ -79,11 +79,12 @@ struct PlatformCredits {
         try save()
         let id = try request.db.insert(
             """
-            INSERT INTO credit_ledger (account_id, amount, kind, balance_after, model, prompt_request_id,
-                payment_intent_id, idempotency_key, date_created) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO credit_ledger (id, account_id, amount, kind, balance_after, model, prompt_request_id,
+                payment_intent_id, idempotency_key, date_created) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                account, entry.amount, entry.kind, balance, entry.model, entry.promptRequest, entry.payment, entry.key,
+                request.api.engine.newID(in: "credit_ledger", request.db), account, entry.amount, entry.kind, balance,
+                entry.model, entry.promptRequest, entry.payment, entry.key,
                 request.now,
             ])
         try request.db.prune("credit_ledger", newest: id, keeping: Self.maxLedgerEntries)

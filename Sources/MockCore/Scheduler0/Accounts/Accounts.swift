@@ -74,7 +74,7 @@ enum Accounts {
             """
             INSERT INTO accounts (id, name, date_created, execution_count, tokens, count_modified, next_reset_date,
                 ai_period_start) VALUES (?, ?, ?, ?, 0, ?, ?, ?)
-            """, [id, name, now, executions, now, reset, now])
+            """, [id ?? api.engine.newID(in: "accounts", db), name, now, executions, now, reset, now])
         try Housekeeping.setReset(ofAccount: id, at: reset, api: api, db: db)
         return id
     }

@@ -43,16 +43,16 @@ enum Credentials {
         try StrictDecoding(api: request.api).check(credential: fields)
         guard let createdBy = author else { throw Problem.fieldRequired("createdBy") }
         let scopes = try scopes(scopeNames, request)
-        let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM credentials")
+        let number = try request.api.engine.lastID(of: "credentials", request.db) + 1
         let secret = request.api.identifiers.secret(number)
         let id = try request.db.insert(
             """
             INSERT INTO credentials
-                (account_id, api_key, secret, scopes, archived, expires_at, created_by, date_created)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                (id, account_id, api_key, secret, scopes, archived, expires_at, created_by, date_created)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                request.accountID, request.api.identifiers.apiKey(number), secret,
+                number, request.accountID, request.api.identifiers.apiKey(number), secret,
                 scopes.map(\.rawValue).joined(separator: ","), archived, request.now + lifetime, createdBy,
                 request.now,
             ])

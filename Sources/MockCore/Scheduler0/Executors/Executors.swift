@@ -91,13 +91,14 @@ enum Executors {
     {
         try request.db.insert(
             """
-            INSERT INTO executors (account_id, name, description, tags, type, cloud_provider, region,
+            INSERT INTO executors (id, account_id, name, description, tags, type, cloud_provider, region,
                 cloud_resource_url, cloud_api_key, cloud_api_secret, webhook_url, webhook_method, webhook_secret,
                 command, working_dir, payload_aggregation, created_by, date_created)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                request.accountID, body.name, body.description, JSON.array(body.tags.map(JSON.string)).text,
+                request.api.engine.newID(in: "executors", request.db), request.accountID, body.name, body.description,
+                JSON.array(body.tags.map(JSON.string)).text,
                 type.rawValue, body.cloudProvider, body.region, body.cloudResourceURL,
                 ifSet(body.cloudAPIKey), ifSet(body.cloudAPISecret), body.webhookURL,
                 body.webhookMethod, ifSet(body.webhookSecret), body.command, body.workingDirectory,

@@ -101,12 +101,13 @@ enum Jobs {
         let now = api.engine.clock.now
         let id = try db.insert(
             """
-            INSERT INTO jobs (account_id, project_id, executor_id, spec, data, start_date, end_date, timezone,
+            INSERT INTO jobs (id, account_id, project_id, executor_id, spec, data, start_date, end_date, timezone,
                 timezone_offset, retry_max, status, created_by, date_created, start_text, end_text, batch_id)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                account, values.projectID, values.executorID, values.spec, values.data, values.startDate,
+                api.engine.newID(in: "jobs", db), account, values.projectID, values.executorID, values.spec,
+                values.data, values.startDate,
                 values.endDate,
                 values.timezone, values.timezoneOffset, values.retryMax, values.status.rawValue, values.createdBy, now,
                 values.startText, values.endText, batch,

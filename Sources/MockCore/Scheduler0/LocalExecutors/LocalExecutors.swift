@@ -119,12 +119,13 @@ enum LocalExecutors {
         ) { $0[0] as Int64 }
         try request.db.run(
             """
-            INSERT INTO executions (account_id, job_id, project_id, state, version, queue_version, last_execution,
+            INSERT INTO executions (id, account_id, job_id, project_id, state, version, queue_version, last_execution,
                 next_execution, unique_id, date_created, last_text, next_text)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                request.accountID, report.jobID, project ?? 0, report.state, report.executionVersion,
+                request.api.engine.newID(in: "executions", request.db), request.accountID, report.jobID, project ?? 0,
+                report.state, report.executionVersion,
                 report.jobQueueVersion, report.lastExecution, report.nextExecution, report.uniqueID, request.now,
                 report.lastText, report.nextText,
             ])

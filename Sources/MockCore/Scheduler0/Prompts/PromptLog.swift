@@ -26,11 +26,12 @@ enum PromptLog {
     static func add(_ entry: Entry, _ request: Request) throws -> Int64 {
         let id = try request.db.insert(
             """
-            INSERT INTO prompt_requests (account_id, kind, prompt, provider, model, output, input_tokens,
-                output_tokens, status, error, date_created) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO prompt_requests (id, account_id, kind, prompt, provider, model, output, input_tokens,
+                output_tokens, status, error, date_created) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                request.accountID, entry.kind.rawValue, entry.prompt, entry.provider, entry.model, entry.output,
+                request.api.engine.newID(in: "prompt_requests", request.db), request.accountID, entry.kind.rawValue,
+                entry.prompt, entry.provider, entry.model, entry.output,
                 entry.inputTokens, entry.outputTokens, entry.status, entry.error, request.now,
             ])
         try request.db.prune("prompt_requests", newest: id, keeping: maxEntries)

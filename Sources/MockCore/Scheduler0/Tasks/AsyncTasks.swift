@@ -59,18 +59,18 @@ enum AsyncTasks {
         service: String, input: JSON, output: JSON? = nil, account: Int64, _ request: Request
     ) throws -> String {
         let api = request.api
-        let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM tasks")
+        let number = try request.api.engine.lastID(of: "tasks", request.db) + 1
         let requestID =
             service == restore
             ? api.identifiers.restoreID(number, input: input.text) : api.identifiers.requestID(number)
         let isDone = output != nil
         let id = try request.db.insert(
             """
-            INSERT INTO tasks (request_id, account_id, service, input, output, state, date_created, date_modified)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+            INSERT INTO tasks (id, request_id, account_id, service, input, output, state, date_created, date_modified)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
             """,
             [
-                requestID, account, service, input.text, output?.text ?? "",
+                number, requestID, account, service, input.text, output?.text ?? "",
                 (isDone ? TaskState.success : .notStarted).rawValue, request.now, isDone ? request.now : nil,
             ])
         try request.db.prune("tasks", newest: id, keeping: 10_000, where: "state > 1")

@@ -37,25 +37,31 @@ extension Remote {
     /// The response of `GET clock/history`.
     struct ClockHistory: ResponseValue {
         let canUndo: Bool
+        let canRedo: Bool
         /// The time to which `undo --all` would return.
         let firstTime: Time?
 
         init(from field: ResponseField) throws {
             canUndo = try field.optional("undo", as: Time.self) != nil
+            canRedo = try field.optional("redo", as: Time.self) != nil
             firstTime = try field.optional("undoAll")
         }
     }
 
-    /// The response of `POST clock/undo`.
+    /// The response of `POST clock/undo` and `POST clock/redo`.
     struct Undo: ResponseValue {
         let json: JSON
         let clock: Clock
         let discarded: [String]
+        let takenBack: [String]
+        let wasReset: Bool
 
         init(from field: ResponseField) throws {
             json = field.json
             clock = try field.required("clock")
             discarded = try field.required("discarded")
+            takenBack = try field.optional("takenBack") ?? []
+            wasReset = try field.optional("reset") ?? false
         }
     }
 

@@ -2,6 +2,7 @@ import CivilTime
 
 /// Writes the rows of the execution log. Documented: product decisions, Rows.
 struct ExecutionLog {
+    let engine: Engine
     let db: Database
 
     /// Logs a planned run in state 0, with its due time in `next_execution`.
@@ -13,9 +14,9 @@ struct ExecutionLog {
     ) throws {
         let id = try db.insert(
             """
-            INSERT INTO executions (account_id, job_id, project_id, state, version, queue_version, last_execution,
-                next_execution, previous_run, date_created) VALUES (?, ?, ?, 0, ?, 1, ?, ?, ?, ?)
-            """, [account, job, project, version, previous, due, previous, now])
+            INSERT INTO executions (id, account_id, job_id, project_id, state, version, queue_version, last_execution,
+                next_execution, previous_run, date_created) VALUES (?, ?, ?, ?, 0, ?, 1, ?, ?, ?, ?)
+            """, [engine.newID(in: "executions", db), account, job, project, version, previous, due, previous, now])
         guard let stored else { return }
         try db.run(
             "UPDATE executions SET last_text = ?, next_text = ?, job_timezone = ? WHERE id = ?",
@@ -26,11 +27,12 @@ struct ExecutionLog {
     func attempted(_ run: Run<JobRuns.Job>, _ outcome: Outcome, next: Instant?, at date: Instant) throws {
         try db.run(
             """
-            INSERT INTO executions (account_id, job_id, project_id, state, version, queue_version, last_execution,
-                next_execution, previous_run, date_created, job_start) VALUES (?, ?, ?, ?, ?, 1, ?, ?, ?, ?, ?)
+            INSERT INTO executions (id, account_id, job_id, project_id, state, version, queue_version, last_execution,
+                next_execution, previous_run, date_created, job_start) VALUES (?, ?, ?, ?, ?, ?, 1, ?, ?, ?, ?, ?)
             """,
             [
-                run.job.accountID, run.jobID, run.job.projectID, outcome.rawValue, run.version, run.runAt, next,
+                engine.newID(in: "executions", db), run.job.accountID, run.jobID, run.job.projectID, outcome.rawValue,
+                run.version, run.runAt, next,
                 run.lastRun, date, run.job.shownStart,
             ])
     }

@@ -20,7 +20,6 @@ struct JobEnds {
             return false
         }
         try db.run("UPDATE jobs SET status = 'inactive' WHERE id = ?", [id])
-        api.shared.endedJobs.note(id, of: JobRuns.number)
         return true
     }
 

@@ -16,7 +16,7 @@ extension JobRuns {
         }
         // The log shows no next run for a paused job, even if the real server would leave the job in the queue.
         let isPaused = run.isManual && !run.job.isActive
-        try ExecutionLog(db: db).attempted(
+        try ExecutionLog(engine: api.engine, db: db).attempted(
             run, outcome, next: isPaused ? nil : next,
             at: rules.logsStartDate ? api.engine.clock.now : run.attemptAt)
         if rules.chargesAfterAttempt, isFirstAttempt || api.quirks.contains(.attemptsArePaid) { try charge(run) }
@@ -35,7 +35,7 @@ extension JobRuns {
         guard run.job.executorType != .local else { return }
         if let end = run.job.end, next > end { api.markTriggered(.runsAfterEndDate) }
         let needsTexts = rules.logsOffsets && (run.job.timezone != "UTC" || run.runAt == run.job.start)
-        try ExecutionLog(db: db).scheduled(
+        try ExecutionLog(engine: api.engine, db: db).scheduled(
             job: run.jobID, project: run.job.projectID, account: run.job.accountID, due: next, previous: run.runAt,
             version: run.version + 1, at: api.engine.clock.now, writtenAs: needsTexts ? job(of: run) : nil)
         // The job was paused or deleted during an attempt that ignores changes.

@@ -132,7 +132,7 @@ struct Planner {
     /// Logs a planned run. By default it skips a local executor's runs, which are logged when they are reported.
     func note(_ job: StoredJob, next: Instant?, version: Int64, evenLocal: Bool = false) throws {
         guard let next, try evenLocal || !isLocal(executor: job.executorID) else { return }
-        try ExecutionLog(db: db).scheduled(
+        try ExecutionLog(engine: api.engine, db: db).scheduled(
             job: job.id, project: job.projectID, account: job.accountID, due: next, previous: job.lastRun,
             version: version, at: now, writtenAs: api.quirks.contains(.datesKeepOffset) ? job : nil)
     }

@@ -25,9 +25,6 @@ struct QuotaStops {
         let ending = try JobEnds(api: api, db: db).awaited()
         let jobs = active.filter { $0.recurs && !ending.contains($0.id) || waiting.contains($0.id) }
         for job in jobs { try db.run("INSERT OR REPLACE INTO quota_stops VALUES (?, ?)", [job.id, now]) }
-        for job in Set(active.map(\.id)).subtracting(jobs.map(\.id)) {
-            api.shared.endedJobs.note(job, of: JobRuns.number)
-        }
         try AccountJobs(api: api, db: db, account: account).deactivate(
             markingAll: api.quirks.contains(.quotaCheckedAfterAttempt))
         guard !jobs.isEmpty else { return }

@@ -1,0 +1,77 @@
+"""After any write of the three OpenAPI documents, `undo` refuses, unless the write is exempt."""
+
+import json
+import random
+import re
+
+import requests
+from support.calls import api
+from support.checkout import ROOT
+
+from scheduler0_mock import Server
+
+DOCUMENTS = {
+    "/api/v1": "openapi.json",
+    "": "Sources/MockCore/FlaskAPScheduler/flask-apscheduler.json",
+    "/__admin": "Sources/MockCore/Control/control.json",
+}
+EXEMPT = {
+    "/api/v1": "classifyPrompt classifyPromptIntent analyzeSuggestions analyzeConversation suggestSendTimes "
+    "reportLocalExecutions",
+    "": "",
+    # An undo leaves the effect of the second line in place.
+    "/__admin": "setClock advanceClock runJob sendDelivery readSentence "
+    "saveSnapshot forgetSnapshot setForwarding endForwarding unmuteJobs forgetRequests",
+}
+#: They change no data of a world, or they change the history itself. Other tests have the latter.
+ABOUT_THE_SERVER = re.compile(r"/__admin/(worlds|aliases|test|report|decoded|sweep|reset|seed|clock/(undo|redo))\b")
+SEED = {
+    "extends": "quickstart",
+    "jobs": [{"id": 1, "spec": "@hourly", "executorId": 456}],
+    "projects": [{"id": 7, "accountId": 123, "name": "spare"}],
+    "executors": [{"id": 7, "accountId": 123, "name": "spare", "type": "local", "command": "true"}],
+    "credentials": [{"id": 7, "accountId": 123, "apiKey": "spare", "apiSecret": "spare"}],
+    "flaskJobs": [{"id": "1", "func": "tasks:tea", "trigger": "cron", "hour": 9}],
+    "faults": [{"name": "slow", "delay": "1ms", "where": {"path": "/features"}}],
+}
+IDS = {"jobs": 1, "accounts": 123, "deliveries": 1, "faults": "slow", "functions": "tasks:tea", "snapshots": "one"}
+#: For an operation whose example does not suit the seed: the changes to its path, query and body.
+SPECIAL = {}
+
+
+def writes():
+    for prefix, file in DOCUMENTS.items():
+        document = json.loads((ROOT / file).read_text())
+        for path, item in document["paths"].items():
+            for method, operation in item.items():
+                if method in ("post", "put", "patch", "delete") and not ABOUT_THE_SERVER.match(prefix + path):
+                    yield prefix, method.upper(), path, operation["operationId"], example(document, operation)
+
+
+def example(document, operation):
+    body = operation.get("requestBody", {})
+    if "$ref" in body:
+        body = document["components"]["requestBodies"][body["$ref"].rpartition("/")[2]]
+    content = body.get("content", {}).get("application/json", {})
+    return content.get("example", next(iter(content.get("examples", {}).values()), {}).get("value"))
+
+
+def test_each_write_needs_force_unless_it_is_exempt(tmp_path):
+    choose, wrong = random.Random(1), []
+    with Server(backup_dir=tmp_path, api_level="1.2", now="2026-01-01", webhook_hosts="localhost") as server:
+        for number, (prefix, method, path, name, body) in enumerate(writes()):
+            world = server.world(f"w{number}")
+            world.call("PUT", "state", SEED)
+            world.call("PUT", "snapshots/one")
+            special = SPECIAL.get(prefix + " " + name, {})
+            special = special(world) if callable(special) else special
+            for _ in range(choose.randint(1, 3)):
+                world.call("POST", "clock/advance?undoable=true", {"by": f"{choose.randint(61, 200)}m"})
+            value = special.get("id", IDS.get(path.removeprefix("/scheduler").split("/")[1], 7))
+            target = prefix + re.sub(r"\{\w+\}", str(value), path)
+            sent = api(world, method, target + special.get("query", ""), special.get("body", body))
+            undo = world.call("POST", "clock/undo", {"all": choose.random() < 0.5}, taken=(412,))
+            refused = f"{method} {target}" in requests.utils.unquote(undo.get("error", ""))
+            if not sent.ok or refused == (name in EXEMPT[prefix].split()):
+                wrong.append((prefix, name, sent.status_code, sent.text[:150], undo.get("error")))
+    assert not wrong, "\n".join(map(str, wrong))

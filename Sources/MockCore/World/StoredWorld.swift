@@ -1,0 +1,94 @@
+import WireJSON
+
+/// One world's part of the ``WorldsFile``: its snapshots, its history with the lasting copies, and its data unless it
+/// has a database of its own.
+package final class StoredWorld {
+    private static let dataImage = "data"
+    private static let snapshotPrefix = "snapshot/"
+
+    private let file: WorldsFile
+    private let name: String
+    /// The images in the file. Those that can change have the contents that were last written.
+    private var images: [String: Store.Contents?] = [:]
+    private var history = ClockHistory()
+    private var hasFailed = false
+
+    package init(name: String, in file: WorldsFile) { (self.name, self.file) = (name, file) }
+
+    private static func image(ofCopy number: Int) -> String { "copy/\(number)" }
+
+    func hasCopy(_ number: Int) -> Bool { images.keys.contains(Self.image(ofCopy: number)) }
+
+    /// A copy is read only when an undo needs it, so that it does not slow the start.
+    func copy(_ number: Int, for world: World) throws -> Snapshot? {
+        guard hasCopy(number) else { return nil }
+        return Snapshot(try world.engine.store.upgraded(file.read(Self.image(ofCopy: number), of: name)))
+    }
+
+    /// Gives a new world what is stored of it.
+    func load(into world: World) throws {
+        guard let entry = try file.entry(of: name) else { return }
+        history = ClockHistory(json: try JSON.parse(entry.history))
+        world.history = history
+        for image in entry.images {
+            images[image] = .some(nil)
+            guard image == Self.dataImage || image.hasPrefix(Self.snapshotPrefix) else { continue }
+            let written = try file.read(image, of: name)
+            let contents = try world.engine.store.upgraded(written)
+            images[image] = written
+            if image == Self.dataImage {
+                world.engine.store.take(contents)
+            } else {
+                world.snapshots[String(image.dropFirst(Self.snapshotPrefix.count))] = Snapshot(contents)
+            }
+        }
+    }
+
+    /// Writes what has changed, in one transaction.
+    ///
+    /// - Parameter addingOnly: Keeps the copies that are no longer needed, in case the present change fails.
+    func save(_ world: World, addingOnly: Bool = false) throws {
+        guard !world.awaitsSeed else { return }
+        var wanted: [String: Store.Contents?] = addingOnly ? images : [:]
+        if let data = world.engine.store.contents { wanted[Self.dataImage] = data }
+        for (name, snapshot) in world.snapshots { wanted[Self.snapshotPrefix + name] = snapshot.contents }
+        var changes = wanted.compactMap { image, contents in
+            contents.flatMap { $0.change(of: image, since: images[image] ?? nil) }
+        }
+        for number in world.history.lastingNumbers {
+            let image = Self.image(ofCopy: number)
+            let new = hasCopy(number) ? nil : world.historyMemory.copy(number, of: world)?.contents
+            if let change = new?.change(of: image, since: nil) { changes.append(change) }
+            if new != nil || hasCopy(number) { wanted[image] = .some(nil) }
+        }
+        let removed = images.keys.filter { !wanted.keys.contains($0) }
+        let isSameHistory =
+            world.history.moves == history.moves
+            && (history.moves.isEmpty || world.history.isSeriesOver == history.isSeriesOver)
+        if !changes.isEmpty || !removed.isEmpty || !isSameHistory {
+            let isRunning = !world.isClockFrozen && world.nextRun != nil
+            try file.write(
+                changes, removing: removed, history: world.history.json.text, isRunning: isRunning, of: name)
+        }
+        (images, history) = (wanted, world.history)
+    }
+
+    /// A failure is logged once, and the next call tries again.
+    fileprivate func saveOrReport(_ world: World) {
+        do {
+            try save(world)
+            hasFailed = false
+        } catch {
+            guard !exchange(&hasFailed, with: true) else { return }
+            world.failures.append("the latest changes of this world are not stored in \(file.path): \(error)")
+        }
+    }
+}
+
+extension World {
+    /// Under `--database`, call this after anything that may have changed the world, and before responding.
+    package func storeChanges() { stored?.saveOrReport(self) }
+
+    /// Call this before the world is deleted, so that its last turns do not store it again. Returns whether it was stored.
+    package func stopStoring() -> Bool { stored.take() != nil }
+}
