@@ -81,14 +81,18 @@ struct UndoTests {
     func redoingEachUndoGivesTheSameStates(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let test = try world()
-        let writes = [Self.newJob, Self.pause, Self.resume, "PUT faults/slow {}", #"PUT sinks/a {"answers":[{}]}"#]
+        let writes = [
+            Self.newJob, Self.pause, Self.resume, "PUT faults/slow {}", #"PUT sinks/a {"answers":[{"status":500}]}"#,
+        ]
         for step in 0..<6 {
             if step > 0, Int.random(in: 0..<4, using: &random) == 0 {
-                try send(["POST seed/reload"], in: test)
+                try test.world.undoably(isReset: true) { try test.world.resetToSeed() }
             } else {
                 try move(test, by: Bool.random(using: &random) ? "PT1H" : "P2D") { _ in Bool.random(using: &random) }
             }
             try send(writes.filter { _ in Int.random(in: 0..<4, using: &random) == 0 }, in: test)
+            // A resumed job may be overdue, and its webhook needs an outcome.
+            try test.advance(by: "PT1S")
         }
         var states: [JSON] = []
         while test.control("GET", "clock/history").json["undo"] != .null {
@@ -215,8 +219,8 @@ struct UndoTests {
     @Test func theFirstMoveOutlastsTheLimit() throws {
         let test = try world()
         for _ in 0..<130 { try move(test, by: "PT1S") }
-        #expect(test.world.history.moves.count == ClockHistory.maximumMoves + 1)
-        for _ in 1..<ClockHistory.maximumMoves { #expect(undo(test).status == 200) }
+        #expect(test.world.history.moves.count == ClockHistory.maximumMoves + 2)
+        for _ in 0..<ClockHistory.maximumMoves { #expect(undo(test).status == 200) }
         #expect(undo(test).json["hint"]?.stringValue?.hasSuffix("to return to 2026-01-01T00:00:00Z") == true)
         #expect(test.control("GET", "clock/history").json["undo"] == .null)
         #expect(undo(test, all: true).json["clock"]?["now"] == "2026-01-01T00:00:00Z")

@@ -8,7 +8,7 @@ extension World {
     /// The core's part of the operations to which the server adds steps of its own.
     private static let innerHandlers: [String: ControlHandler] = [
         "resetWorld": StateControl.resetWorld, "undoClock": ClockControl.undoClock,
-        "redoClock": ClockControl.redoClock, "reloadSeed": StateControl.resetUndoably,
+        "redoClock": ClockControl.redoClock,
         "listResources": ResourceControl.listResources,
         "setState": { request in
             let world = request.world

@@ -153,7 +153,7 @@ def test_only_the_applications_writes_belong_to_the_advance_also_in_a_replay(sta
 
 def test_a_write_whose_response_a_fault_replaces_needs_force(start):
     _, world, run = start(now=NOW)
-    world.call("PUT", "faults/response-lost", {"times": 1})
+    world.call("PUT", "faults/reset", {"times": 1})
     run("advance 1d")
     with pytest.raises(requests.ConnectionError):
         api(world, "POST", "/api/v1/jobs", [JOB])
@@ -229,8 +229,9 @@ def test_failed_runs_outlast_their_error_pages(start, app):
     app.respond = lambda request: request.reply(500, body=b"x" * 72_000)
     run("advance 560m")
     assert world.call("GET", "deliveries?limit=1")["evicted"]
+    failed = len(app.seen)
     app.respond = lambda request: request.reply()
-    assert run("resend --failed").count("succeeded") == 561
+    assert run("resend --failed").count("succeeded") == failed
 
 
 def test_a_long_advance_shows_its_early_failures(start, app):

@@ -5,7 +5,7 @@ import random
 import re
 
 import requests
-from support.calls import api
+from support.calls import JOB, api
 from support.checkout import ROOT
 
 from scheduler0_mock import Server
@@ -23,8 +23,10 @@ EXEMPT = {
     "/__admin": "setClock advanceClock runJob sendDelivery readSentence "
     "saveSnapshot forgetSnapshot setForwarding endForwarding unmuteJobs forgetRequests",
 }
-#: They change no data of a world, or they change the history itself. Other tests have the latter.
-ABOUT_THE_SERVER = re.compile(r"/__admin/(worlds|aliases|test|report|decoded|sweep|reset|seed|clock/(undo|redo))\b")
+#: These are about the server or a test run, or they act on the history or an advance, as other tests show.
+LEFT_OUT = re.compile(
+    r"\w+ /__admin/(worlds|aliases|test|report|decoded|sweep|reset|seed|clock/(undo|redo))\b|delete /__admin/clock"
+)
 SEED = {
     "extends": "quickstart",
     "jobs": [{"id": 1, "spec": "@hourly", "executorId": 456}],
@@ -35,8 +37,18 @@ SEED = {
     "faults": [{"name": "slow", "delay": "1ms", "where": {"path": "/features"}}],
 }
 IDS = {"jobs": 1, "accounts": 123, "deliveries": 1, "faults": "slow", "functions": "tasks:tea", "snapshots": "one"}
-#: For an operation whose example does not suit the seed: the changes to its path, query and body.
-SPECIAL = {}
+NODE = "?nodeId=2&seedNodeId=1&nodeAddress=two&clientAddress=two"
+#: For an operation whose example does not suit the seed: its `id`, its `body`, or a request to send `first`.
+SPECIAL = {
+    "testInvokeExecutor": {"id": 456},
+    "archiveCredential": {"body": {"archivedBy": "me"}},
+    "scheduleFromPrompt": {"body": {"prompt": "remind me every day at 9am", "executorId": 456, "createdBy": "me"}},
+    "startScheduler": {"first": ("POST", "/scheduler/shutdown")},
+    "moveTask": {"first": ("POST", "/api/v1/jobs", [JOB]), "body": {"state": 2}},
+    **dict.fromkeys(["createAccount", "updateAccount"], {"body": {"name": "mine"}}),
+    **dict.fromkeys(["addFeatureToAccount", "removeFeatureFromAccount"], {"body": {"featureId": 1}}),
+    **dict.fromkeys(["removeNode", "promoteNode", "demoteNode"], {"first": ("POST", f"/api/v1/cluster/add-node{NODE}")}),
+}
 
 
 def writes():
@@ -44,16 +56,21 @@ def writes():
         document = json.loads((ROOT / file).read_text())
         for path, item in document["paths"].items():
             for method, operation in item.items():
-                if method in ("post", "put", "patch", "delete") and not ABOUT_THE_SERVER.match(prefix + path):
+                if method in ("post", "put", "patch", "delete") and not LEFT_OUT.match(f"{method} {prefix}{path}"):
                     yield prefix, method.upper(), path, operation["operationId"], example(document, operation)
 
 
 def example(document, operation):
-    body = operation.get("requestBody", {})
-    if "$ref" in body:
-        body = document["components"]["requestBodies"][body["$ref"].rpartition("/")[2]]
-    content = body.get("content", {}).get("application/json", {})
-    return content.get("example", next(iter(content.get("examples", {}).values()), {}).get("value"))
+    def resolved(node):
+        kind, name = node["$ref"].split("/")[-2:] if "$ref" in node else (None, None)
+        return document["components"][kind][name] if kind else node
+
+    content = resolved(operation.get("requestBody", {})).get("content", {}).get("application/json")
+    if not content:
+        return None
+    examples = [example["value"] for example in content.get("examples", {}).values()]
+    examples += resolved(content["schema"]).get("examples", [])
+    return content.get("example", examples[0] if examples else {"deletedBy": "me"})
 
 
 def test_each_write_needs_force_unless_it_is_exempt(tmp_path):
@@ -63,13 +80,15 @@ def test_each_write_needs_force_unless_it_is_exempt(tmp_path):
             world = server.world(f"w{number}")
             world.call("PUT", "state", SEED)
             world.call("PUT", "snapshots/one")
-            special = SPECIAL.get(prefix + " " + name, {})
-            special = special(world) if callable(special) else special
+            special = SPECIAL.get(name, {})
+            world.call("PUT", "tasks", {"mode": "manual" if name == "moveTask" else "immediate"})
+            if "first" in special:
+                first = api(world, *special["first"])
             for _ in range(choose.randint(1, 3)):
                 world.call("POST", "clock/advance?undoable=true", {"by": f"{choose.randint(61, 200)}m"})
             value = special.get("id", IDS.get(path.removeprefix("/scheduler").split("/")[1], 7))
-            target = prefix + re.sub(r"\{\w+\}", str(value), path)
-            sent = api(world, method, target + special.get("query", ""), special.get("body", body))
+            target = prefix + re.sub(r"\{\w+\}", first.json()["data"] if name == "moveTask" else str(value), path)
+            sent = api(world, method, target + (NODE if "/cluster/" in path else ""), special.get("body", body))
             undo = world.call("POST", "clock/undo", {"all": choose.random() < 0.5}, taken=(412,))
             refused = f"{method} {target}" in requests.utils.unquote(undo.get("error", ""))
             if not sent.ok or refused == (name in EXEMPT[prefix].split()):

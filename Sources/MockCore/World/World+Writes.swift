@@ -10,7 +10,7 @@ extension World {
     ]
     /// The calls of the clock, manual runs, and the calls whose effect an undo leaves in place.
     private static let exemptFromControl: Set = [
-        "setClock", "advanceClock", "undoClock", "redoClock", "runJob", "resetWorld", "reloadSeed", "readSentence",
+        "setClock", "advanceClock", "undoClock", "redoClock", "runJob", "resetWorld", "readSentence",
         "saveSnapshot",
         "forgetSnapshot", "setForwarding", "endForwarding", "unmuteJobs",
     ]

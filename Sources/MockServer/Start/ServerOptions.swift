@@ -10,7 +10,7 @@ public struct ServerOptions: Sendable {
     public var port = 7070
     /// A Unix socket to listen on beside the port.
     public var unixSocketPath: String?
-    /// The data file of the default world; nil keeps it in memory.
+    /// The data file of the default world, beside which the other worlds are stored; nil keeps all in memory.
     public var databasePath: String?
     /// The options of every world. The server overwrites `address` and `baseURL` once the port is known.
     public var world: WorldOptions

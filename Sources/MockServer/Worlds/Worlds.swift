@@ -113,8 +113,10 @@ final class Worlds: Sendable {
         -> ServedWorld
     {
         if let world = find(name) { return world }
+        // A stored world that cannot be read must keep its entry.
+        let isUnread = registry.withLock { $0.unread[name] != nil }
         let world =
-            try await loadsSeedQuickly || awaitsSeed
+            try await loadsSeedQuickly || awaitsSeed || isUnread
             ? makeHere(name, awaitsSeed: awaitsSeed, isForTest: isForTest) : makeAside(name)
         await world.actor.worldChanged()
         return world

@@ -19,7 +19,8 @@ struct Serve: ParsableCommand {
     var unixSocket: String?
 
     @Option(
-        help: ArgumentHelp("Store the default world in this SQLite file. (default: in memory)", valueName: "path"),
+        help: ArgumentHelp(
+            "Store the data in this SQLite file and in PATH-worlds. (default: in memory)", valueName: "path"),
         completion: .file())
     var database: String?
 
