@@ -129,18 +129,18 @@ def test_the_commands_name_a_fault(scheduler0_mock, command, fault, is_sent):
     assert "fault mine" in text and ("/__sink/bad" in text) == is_sent
 
 
-def test_forwarding_is_shown_and_resend_keeps_the_first_url(cli):
+def test_forwarding_is_shown_and_resend_follows_it(cli):
     with receiver() as old, receiver() as new, Server(now=NOW, forward_to=old.url) as server:
         url = ["--url", server.url]
         server.world().load({"executors": [{"id": 456, "webhookUrl": "/__sink/a/due?token=hush-1234"}], "jobs": [JOB]})
         assert old.url in cli("status", *url).stdout
         assert f"forwarded to {old.url}/due?token=***" in cli("jobs", 1, *url).stdout
         cli("run", 1, *url)
-        assert "forwarded" not in cli("resend", 1, *url).stderr
+        cli("resend", 1, *url)
         server.world().call("PUT", "forwarding", {"to": new.url.replace("//", "//ada:hush-5678@")})
-        for text in (cli("status", *url).stdout, cli("jobs", 1, *url).stdout, cli("resend", 1, *url).stderr):
+        for text in (cli("status", *url).stdout, cli("jobs", 1, *url).stdout, cli("resend", 1, *url).stdout):
             assert f":{new.server_port}" in text and "hush" not in text
-        assert (len(old.seen), len(new.seen)) == (3, 0)
+        assert (len(old.seen), len(new.seen)) == (2, 1)
 
 
 def test_an_advance_lists_the_jobs_that_were_deleted_during_it(scheduler0_mock, command):

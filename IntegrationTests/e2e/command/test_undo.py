@@ -163,7 +163,7 @@ def test_a_write_whose_response_a_fault_replaces_needs_force(start):
 def test_a_reset_is_undone_and_the_rest_replays(start, cli):
     _, world, run = start(now=NOW)
     run("advance 1d")
-    world.call("POST", "jobs", {"spec": "@daily"})
+    world.call("POST", "jobs", {"spec": "@daily", "startDate": "2027-01-01"})
     before = world.state()
     run("reset")
     assert "The reset is undone" in run("undo")

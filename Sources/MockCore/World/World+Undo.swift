@@ -1,3 +1,4 @@
+import CScheduler0Library
 import CivilTime
 
 /// What an undo or a redo has done.
@@ -133,7 +134,10 @@ extension World {
 
     /// Returns a new number, under which the world is saved unless it is too large.
     private func saveCopy() throws -> Int {
-        let fits = try engine.store.byteCount() <= HistoryMemory.maximumWorldBytes
+        let bytes = try engine.store.byteCount()
+        let fits = bytes <= HistoryMemory.maximumWorldBytes
+        // A file is copied whole before its equal pages are shared, and glibc would keep that memory for this thread.
+        defer { if !engine.store.isInMemory, bytes > 1 << 20 { give_back_free_memory() } }
         let copy = fits ? try Snapshot(of: self, after: historyMemory.copy(of: self)) : nil
         let number = history.nextNumber()
         if let copy { historyMemory.add(copy, as: number, of: self) }
