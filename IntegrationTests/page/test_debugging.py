@@ -94,7 +94,7 @@ class DebuggingTests(InBrowser):
         expect(undo).to_be_visible()
         self.world.job("coffee", "0 0 10 * * *")
         undo.click()
-        expect(page.locator("#undo")).to_contain_text("POST /api/v1/jobs")
+        expect(page.locator("#undo")).to_contain_text("POST /__admin/jobs")
         page.get_by_role("button", name="Cancel").click()
         self.assertEqual(self.world.call("GET", "jobs")["total"], 2)
         undo.click()

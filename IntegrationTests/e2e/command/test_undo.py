@@ -223,6 +223,7 @@ def test_a_run_that_fails_after_a_restore_is_resent(start, app):
     assert run("resend --failed").count("sent again") == 1
 
 
+@pytest.mark.slow
 def test_failed_runs_outlast_their_error_pages(start, app):
     _, world, run = start(now=NOW)
     world.call("PUT", "jobs/1", {"spec": "0 * * * * *"})

@@ -27,10 +27,12 @@ package enum ClockControl {
     package static func getClockHistory(_ request: ControlRequest) -> HTTPResponse {
         let world = request.world
         func json(_ time: Instant?) -> JSON { time.map { .string($0.rfc3339()) } ?? .null }
-        return ControlResponse.json([
+        var times: JSONObject = [
             "undo": json(world.timeBeforeMove(all: false)), "undoAll": json(world.timeBeforeMove(all: true)),
-            "redo": json(world.timeBeforeUndo),
-        ])
+        ]
+        if let time = world.timeBeforeUndo { times["redo"] = json(time) }
+        if world.history.moves.last?.isReset == true { times["reset"] = true }
+        return ControlResponse.json(.object(times))
     }
 
     package static func undoClock(_ request: ControlRequest) throws -> HTTPResponse {

@@ -89,6 +89,6 @@ extension World {
     /// Under `--database`, call this after anything that may have changed the world, and before responding.
     package func storeChanges() { stored?.saveOrReport(self) }
 
-    /// Call this before the world is deleted, so that its last turns do not store it again. Returns whether it was stored.
+    /// Call this before the world is deleted, so that no later turn stores it. Returns whether it was stored.
     package func stopStoring() -> Bool { stored.take() != nil }
 }

@@ -163,7 +163,7 @@ extension World {
     }
 
     private static let limits =
-        "the server keeps \(ClockHistory.maximumMoves) moves of a world, \(HistoryMemory.maximumMiB) MiB of all worlds, "
+        "the server keeps \(ClockHistory.maximumMoves) moves of a world, \(HistoryMemory.maximumMiB) MiB in all, "
         + "and no world above \(HistoryMemory.maximumWorldBytes >> 20) MiB"
 
     private var beyondLimits: ControlError {

@@ -46,8 +46,8 @@ final class FailedWebhooks: Sendable {
         runs.withLock { $0 = [] }
     }
 
-    /// `GET /__admin/deliveries/failed`: the last webhook of each run that has ended, and that no webhook has got through
-    /// for, not even a resent one. Undone runs and deleted jobs do not count.
+    /// `GET /__admin/deliveries/failed`: the last webhook of each run that has ended, and that no webhook has got
+    /// through for, not even a resent one. Undone runs and deleted jobs do not count.
     static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
         let log = context.world.deliveries.failed.rows
         let all = log.all

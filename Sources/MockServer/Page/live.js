@@ -4,7 +4,7 @@
 const LOAD = {
   async clock() { takeClock(await call("GET", "clock")); await LOAD.history(); },
   async history() {
-    const { undo, redo } = await call("GET", "clock/history");
+    const { undo, redo = null } = await call("GET", "clock/history");
     // The note is about the last move, and another tab or a terminal may have made a new one or taken it back.
     if ((undo !== state.undoTime || redo !== state.redoTime) && !state.moving) state.said = null;
     state.undoTime = undo; state.redoTime = redo; drawSay();

@@ -135,8 +135,8 @@ final class Recorder: Clearable, WorldObserver {
 
     // MARK: Starting again
 
-    /// Records an undo or a redo. If a replay would lack what it takes back, the recording begins again with the restored
-    /// world.
+    /// Records an undo or a redo. If a replay would lack what it takes back, the recording begins again with the
+    /// restored world.
     func add(_ reversal: Reversal, by call: ControlCall, _ response: HTTPResponse, in turn: ObservedTurn) {
         guard isEnabled else { return }
         if reversal.takenBack > contents.withLock(\.lastMoveBeforeCheckpoint) {

@@ -46,7 +46,8 @@ struct ResendCommand: ParsableCommand {
         if try list.optional("unlogged", as: Bool.self) == true {
             throw CommandFailure.cannotStart(
                 "runs have failed, but the delivery log lacks their webhooks, because a restart or a reset empties it; "
-                    + "\(client.hint("undo --all")) lets them happen again, and \(client.hint("run ID")) makes a new run"
+                    + "\(client.hint("undo --all")) lets them happen again, and "
+                    + "\(client.hint("run ID")) makes a new run"
             )
         }
         if ids.isEmpty {

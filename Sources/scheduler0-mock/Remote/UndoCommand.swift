@@ -29,7 +29,7 @@ struct UndoCommand: ParsableCommand {
         if !result.wasReset {
             lines.append("The undone runs will happen again, so your application will see the same webhook keys again.")
         }
-        if all, let first = history.firstTime {
+        if all, !result.wasReset, !history.endsWithReset, let first = history.firstTime {
             lines.append(
                 "Moves from before the clock last ran remain; \(client.hint("undo --all")) returns to \(first).")
         }

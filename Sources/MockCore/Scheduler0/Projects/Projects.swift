@@ -45,7 +45,10 @@ enum Projects {
         name: String, description: String, createdBy: String, _ request: Request
     ) throws -> Int64 {
         try request.db.insert(
-            "INSERT INTO projects (id, account_id, name, description, created_by, date_created) VALUES (?, ?, ?, ?, ?, ?)",
+            """
+            INSERT INTO projects (id, account_id, name, description, created_by, date_created)
+            VALUES (?, ?, ?, ?, ?, ?)
+            """,
             [
                 request.api.engine.newID(in: "projects", request.db), request.accountID, name, description, createdBy,
                 request.now,

@@ -38,12 +38,15 @@ extension Remote {
     struct ClockHistory: ResponseValue {
         let canUndo: Bool
         let canRedo: Bool
+        /// Whether the next undo takes back a reset.
+        let endsWithReset: Bool
         /// The time to which `undo --all` would return.
         let firstTime: Time?
 
         init(from field: ResponseField) throws {
             canUndo = try field.optional("undo", as: Time.self) != nil
             canRedo = try field.optional("redo", as: Time.self) != nil
+            endsWithReset = try field.optional("reset") ?? false
             firstTime = try field.optional("undoAll")
         }
     }
