@@ -226,8 +226,8 @@ def test_a_run_that_fails_after_a_restore_is_resent(start, app):
 @pytest.mark.slow
 def test_failed_runs_outlast_their_error_pages(start, app):
     _, world, run = start(now=NOW)
-    world.call("PUT", "jobs/1", {"spec": "0 * * * * *"})
     app.respond = lambda request: request.reply(500, body=b"x" * 72_000)
+    world.call("PUT", "jobs/1", {"spec": "0 * * * * *"})
     run("advance 560m")
     assert world.call("GET", "deliveries?limit=1")["evicted"]
     failed = len(app.seen)

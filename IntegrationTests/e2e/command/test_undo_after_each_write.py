@@ -47,7 +47,9 @@ SPECIAL = {
     "moveTask": {"first": ("POST", "/api/v1/jobs", [JOB]), "body": {"state": 2}},
     **dict.fromkeys(["createAccount", "updateAccount"], {"body": {"name": "mine"}}),
     **dict.fromkeys(["addFeatureToAccount", "removeFeatureFromAccount"], {"body": {"featureId": 1}}),
-    **dict.fromkeys(["removeNode", "promoteNode", "demoteNode"], {"first": ("POST", f"/api/v1/cluster/add-node{NODE}")}),
+    **dict.fromkeys(
+        ["removeNode", "promoteNode", "demoteNode"], {"first": ("POST", f"/api/v1/cluster/add-node{NODE}")}
+    ),
 }
 
 
