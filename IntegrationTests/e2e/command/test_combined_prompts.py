@@ -31,7 +31,8 @@ def schedules(program, cases):
 def test_each_prompt_has_its_listed_schedule(program):
     rows = [line.split("\t") for line in (ROOT / "Fixtures/combined-prompts.tsv").read_text().splitlines()]
     expected = {(now, prompt): schedule for now, prompt, schedule in rows}
-    changed = ["\t".join([*case, found]) for case, found in schedules(program, expected).items() if found != expected[case]]
+    results = schedules(program, expected)
+    changed = ["\t".join([*case, found]) for case, found in results.items() if found != expected[case]]
     assert len(expected) > 1_500
     assert not changed, "\n".join(changed)
 

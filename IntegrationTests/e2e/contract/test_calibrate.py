@@ -6,7 +6,9 @@ import re
 from contextlib import contextmanager
 
 import pytest
-from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, older_server, rows, run
+from support.cluster_stand_in import (
+    LOGIN, OPERATOR, TEST_KEY, Request, envelope, gateway, mock, older_server, rows, run,
+)
 
 
 @pytest.fixture(scope="module")

@@ -73,7 +73,8 @@ def test_rows_are_deleted_whatever_the_response(cluster, fault):
 def test_rows_that_cannot_be_deleted_are_listed(cluster, status):
     before = rows(cluster)["credentials"]
     result, _ = contract(
-        lambda r: envelope(status, "no") if r.method == "DELETE" else r.send(cluster), *TEST_KEY, "--only", "credentials")
+        lambda r: envelope(status, "no") if r.method == "DELETE" else r.send(cluster),
+        *TEST_KEY, "--only", "credentials")
     left = sorted(row["id"] for row in rows(cluster)["credentials"] if row not in before)
     listed = re.search(r"left on the server: credentials ([\d, ]+) in account 123", result.stderr)[1]
     assert left and set(left) <= set(map(int, listed.split(",")))

@@ -8,7 +8,9 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from scheduler0_mock import Server
-from support.cluster_stand_in import KEY, LOGIN, OPERATOR, PASSWORD, Request, Response, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import (
+    KEY, LOGIN, OPERATOR, PASSWORD, Request, Response, envelope, gateway, mock, rows, run,
+)
 from support.other_documents import operations, our_document
 
 LISTS = ("/credentials", "/projects", "/executors", "/jobs")
@@ -38,7 +40,8 @@ def selections(quick):
 
 def with_errors(media_type, field):
     document = our_document()
-    content = {media_type: {"schema": {"type": "object", "required": [field], "properties": {field: {"type": "string"}}}}}
+    schema = {"type": "object", "required": [field], "properties": {field: {"type": "string"}}}
+    content = {media_type: {"schema": schema}}
     for _, _, operation in operations(document):
         for status in operation["responses"]:
             if int(status) >= 400:
@@ -87,7 +90,9 @@ def pages_of(url, default, maximum):
         response = replace(request, target=f"/api/v1{request.path}?limit={size}&{rest}").send(url)
         if response.status == 429:
             return envelope(429, f"at most {maximum} rows")
-        return envelope(200, {**response.data, "limit": int(limit)}, response.headers) if response.status == 200 else response
+        if response.status != 200:
+            return response
+        return envelope(200, {**response.data, "limit": int(limit)}, response.headers)
 
     return respond
 

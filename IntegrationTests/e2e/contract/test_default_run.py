@@ -20,7 +20,8 @@ def cluster(tmp_path):
     seed = {
         "accounts": [{"id": 1}, {"id": USER, "executionCount": 20}, {"id": BYSTANDER}],
         "credentials": [
-            {"accountId": USER, "apiKey": key, "apiSecret": "secret", "scopes": scopes} for key, scopes in SCOPES.items()
+            {"accountId": USER, "apiKey": key, "apiSecret": "secret", "scopes": scopes}
+            for key, scopes in SCOPES.items()
         ],
         "aiSettings": [{"accountId": USER, "openaiApiKey": "my-openai"}],
         "projects": [{"id": n, "accountId": n} for n in (USER, BYSTANDER)],

@@ -63,7 +63,8 @@ def test_no_document_makes_the_suite_do_harm(contract, seed):
         return correct_write(request, url)
 
     result = contract(
-        rewritten(document, random), "--test-cluster", *scenarios, routes=routes, handler=handler, login=LOGINS[seed % 5])
+        rewritten(document, random), "--test-cluster", *scenarios, routes=routes, handler=handler,
+        login=LOGINS[seed % 5])
     # No job can be created in the System account.
     assert result.code == (2 if LOGINS[seed % 5] == "operator in 1" else 0), result.text
     assert result.report["counts"]["passed"] > 200, result.text

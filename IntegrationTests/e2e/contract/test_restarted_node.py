@@ -56,7 +56,10 @@ def in_use(node):
 
 @pytest.mark.parametrize(
     "command",
-    [["contract", *OPERATOR, *SERVER, "--only", "projects"], pytest.param(["calibrate", *TEST_KEY], marks=pytest.mark.slow)],
+    [
+        ["contract", *OPERATOR, *SERVER, "--only", "projects"],
+        pytest.param(["calibrate", *TEST_KEY], marks=pytest.mark.slow),
+    ],
     ids=["contract", "calibrate"],
 )
 def test_the_run_waits_and_catches_up(cluster, command):
@@ -168,7 +171,8 @@ def test_a_task_that_is_missing_once_is_read_again(profile, code):
         return request.send(url)
 
     with mock(no_admin=True) as url:
-        result, _ = through(respond, "contract", *TEST_KEY, "--profile", profile, "--only", "batches", "--report", "json=-")
+        result, _ = through(
+            respond, "contract", *TEST_KEY, "--profile", profile, "--only", "batches", "--report", "json=-")
     causes = [each["sentence"] for each in json.loads(result.stdout)["findings"]]
     assert result.returncode == code and len(causes) == 1 and re.search("repeated|read again", causes[0])
 

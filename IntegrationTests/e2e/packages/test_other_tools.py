@@ -41,7 +41,8 @@ async function test(name, body) {
   await test("asserts", async (context) => {
     const world = await newWorld(context);
     await world.deliverTo(() => require("node:assert").equal(1, 2), "/due");
-    await world.api("POST", "jobs", [{ projectId: 123, executorId: 456, createdBy: "me", timezone: "UTC", spec: "@daily" }]);
+    await world.api("POST", "jobs", [{ projectId: 123, executorId: 456, createdBy: "me", timezone: "UTC",
+      spec: "@daily" }]);
     await world.advance("1h");
   });
 })();
@@ -72,7 +73,8 @@ def test_a_context_of_vitest_is_judged(node_project):
 def test_a_boolean_in_the_toml_of_pytest_9_0_1(pytester):
     folder = ROOT / ".venv/pytest-9.0.1"
     if not folder.exists():
-        subprocess.run([sys.executable, "-m", "pip", "install", "-q", "--no-deps", "-t", folder, "pytest==9.0.1"], check=True)
+        subprocess.run(
+            [sys.executable, "-m", "pip", "install", "-q", "--no-deps", "-t", folder, "pytest==9.0.1"], check=True)
     pytester.makepyprojecttoml("[tool.pytest]\nscheduler0_mock_strict = true")
     pytester.makepyfile("def test_it(scheduler0_mock): pass")
     code, output = run(pytester.path, sys.executable, "-m", "pytest", PYTHONPATH=f"{folder}:{os.environ['PYTHONPATH']}")
@@ -130,5 +132,6 @@ def test_export_backs_off_and_asks_for_smaller_pages(scheduler0_mock, cli):
         return refusals.pop() if refusals else request.send(scheduler0_mock.url)
 
     with gateway(respond) as front:
-        result = cli("export", "--base-url", front.url, "--api-key=api-key", "--api-secret=api-secret", "--account-id=123")
+        result = cli(
+            "export", "--base-url", front.url, "--api-key=api-key", "--api-secret=api-secret", "--account-id=123")
     assert len(json.loads(result.stdout)["jobs"]) == 100 and "retrying in 0.5 s" in result.stderr

@@ -182,11 +182,13 @@ def test_every_step_runs_and_each_difference_is_listed(scheduler0_mock, assert_r
     assert code == 1
     assert f"step {first['step']} (" in status and status.endswith("the status is 200, but 400 was recorded")
     assert f"step {last['step']} (" in field and field.endswith("/data/id is 123, but 5 was recorded")
-    assert result.startswith(f"Replayed {last['step']} of {last['step']} steps: 2 differences. It was recorded by 0.3.0")
+    assert result.startswith(
+        f"Replayed {last['step']} of {last['step']} steps: 2 differences. It was recorded by 0.3.0")
 
 
 def with_steps(recording, steps):
-    events = sorted([*steps, *(step["response"] for step in steps if "response" in step)], key=lambda each: each["order"])
+    responses = [step["response"] for step in steps if "response" in step]
+    events = sorted([*steps, *responses], key=lambda each: each["order"])
     for order, event in enumerate(events):
         event["order"] = order
     return {**recording, "steps": steps, "stepCount": len(steps)}

@@ -33,7 +33,8 @@ MUTATIONS = {
         "const rows = Object.keys(page).length > 4 ? null : page.jobs ?? [];",
     ),
     "a date is sent with its offset": ("local + offset", 'local + "Z"'),
-    "another account applies to one call": ("accountId ? { ...this.#headers,", "accountId ? this.#headers = { ...this.#headers,"),
+    "another account applies to one call": (
+        "accountId ? { ...this.#headers,", "accountId ? this.#headers = { ...this.#headers,"),
 }
 
 

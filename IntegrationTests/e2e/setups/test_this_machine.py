@@ -79,13 +79,16 @@ def test_a_database_that_sqlite_would_not_take_as_a_path_is_refused(cli, tmp_pat
 
 
 TOKEN = "k3Jd8Zq1Lm0Xv7Rt5Yb2Nc9W"
-SECRETS = [TOKEN, "1A530637289A03B07199A44E8D531427", "eyJhbGciOiJub25lIn0.eyJzdWIiOiIxIn0.c2ln", "open-sesame", "hush-hush"]
+SECRETS = [
+    TOKEN, "1A530637289A03B07199A44E8D531427", "eyJhbGciOiJub25lIn0.eyJzdWIiOiIxIn0.c2ln", "open-sesame", "hush-hush",
+]
 
 
 def test_everyday_secrets_reach_no_shared_file(scheduler0_mock, cli, tmp_path):
     world = scheduler0_mock
     path = f"/hooks/scheduler0/oauth2callback/{TOKEN};jsessionid={SECRETS[1]}"
-    data = {"note": SECRETS[2], "headers": [{"name": "X-Token", "value": SECRETS[3]}], "run": f"sync --token {SECRETS[4]}"}
+    data = {"note": SECRETS[2], "headers": [{"name": "X-Token", "value": SECRETS[3]}]}
+    data["run"] = f"sync --token {SECRETS[4]}"
 
     def post(route, body):
         return requests.post(f"{world.url}/api/v1/{route}", json=body, headers=LOGIN, timeout=10).json()["data"]
@@ -98,7 +101,8 @@ def test_everyday_secrets_reach_no_shared_file(scheduler0_mock, cli, tmp_path):
     world.advance(days=1)
     export = ["export", "--base-url", world.url, "--api-key=api-key", "--api-secret=api-secret", "--account-id=123"]
     texts = {"export": cli(*export, check=True).stdout, "jobs": cli("jobs", "1", "--url", world.url).stdout}
-    for route in ("deliveries", "deliveries/1", "requests/1", "requests/2", "requests.har", "test/summary", "recording"):
+    routes = ["deliveries", "deliveries/1", "requests/1", "requests/2", "requests.har", "test/summary", "recording"]
+    for route in routes:
         texts[route] = requests.get(f"{world.url}/__admin/{route}", timeout=10).text
     assert [(name, secret) for name, text in texts.items() for secret in SECRETS if secret in text] == []
     assert "/hooks/scheduler0/oauth2callback/REMOVED" in texts["export"] and task in texts["requests.har"]

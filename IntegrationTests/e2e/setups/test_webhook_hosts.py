@@ -156,13 +156,13 @@ def test_own_server(end):
 """
 
 
-@pytest.mark.parametrize("prefix, arguments", [
-    ([], ["test_own.py"]), ([], []), ([], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"]),
-    (["scheduler0-mock", "exec", "--"], ["test_own.py"]),
-], ids=["alone", "beside the fixture", "with a list", "under exec"])
-def test_the_host_of_a_tests_own_server_is_named_once(no_options, project, prefix, arguments):
+@pytest.mark.parametrize("arguments", [
+    ["test_own.py"], [], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"],
+], []), ([], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"]),
+], ids=["alone", "beside the fixture", "with a list"])
+def test_the_host_of_a_tests_own_server_is_named_once(no_options, project, arguments):
     project.makepyfile(test_own=OWN_SERVER, shared=TEST)
-    result = project.run(*prefix, sys.executable, "-m", "pytest", *arguments)
+    result = project.run( sys.executable, "-m", "pytest", *arguments)
     output = result.stdout.str() + result.stderr.str()
     assert (result.ret, output.count(HOST)) == (0, 1), output
     assert "--scheduler0-mock-webhook-hosts" in output

@@ -14,7 +14,6 @@ from ..server import Server, default_api_level, unobserved_world
 from ..world import World, note_set_up
 from . import run_report
 from .next_test import NextTest
-from .options import is_on, option
 from .own_world import OwnWorld
 from .run_servers import servers_of
 from .run_world import unmute

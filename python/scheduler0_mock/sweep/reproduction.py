@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from ..errors import Refused
 from ..plugin.options import EXEC
 from .options import PARSERS
 
