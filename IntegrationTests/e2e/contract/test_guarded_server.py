@@ -14,7 +14,7 @@ import requests
 from support.receivers import certificate, receiver, tls_context
 
 TOKEN = "open-sesame-1234"
-CONTRACT = ["contract", "--only", "health", "--username", "username", "--password", "password"]
+CONTRACT = ["contract", "--only", "health", "--username", "username", "--password", "password", "--account-id", "123"]
 
 
 def environment(**variables):

@@ -158,7 +158,8 @@ def test_known_deviations_pass_only_with_the_profile(start, quirk):
         for options, exit_code in [([], 1), (["--profile", "server", "--errors"], 0)]:
             proxy = start(server.url, *options)
             assert proxy.send(*request)[0].status == status
-            assert (quirk in proxy.report()) == (exit_code == 0)
+            lines = [line for line in proxy.report().splitlines() if "mock-quirks" not in line.lower()]
+            assert (quirk in "".join(lines)) == (exit_code == 0)
             assert proxy.exit_code() == exit_code
 
 

@@ -9,6 +9,7 @@ from scheduler0_mock import Server
 
 CLOCK = {"mode": "frozen", "now": NOW}
 DAILY = {"spec": "0 0 9 * * *", "executorId": 456}
+AT_ONCE = {"startDate": "+0s", "executorId": 456}
 
 
 @pytest.fixture
@@ -47,7 +48,7 @@ def test_one_setup_call_equals_separate_calls(options, settings, replays):
 @pytest.mark.parametrize("chosen_by", ["server", "test"])
 def test_seed_jobs_that_run_at_once_run_at_the_time_of_the_test(seeded, replays, chosen_by, jobs):
     profile = {"profile": "server"}
-    seed = {"settings": {"apiLevel": "1.2"}, "jobs": [DAILY] * jobs}
+    seed = {"settings": {"apiLevel": "1.2"}, "jobs": [DAILY, AT_ONCE] * jobs}
     with seeded(seed, **profile if chosen_by == "server" else {}) as server:
         world = RawWorld(server.world("one").url)
         world.admin("PUT", "test", {"clock": CLOCK, "settings": [profile if chosen_by == "test" else {}]})
@@ -58,7 +59,7 @@ def test_seed_jobs_that_run_at_once_run_at_the_time_of_the_test(seeded, replays,
 
 
 def test_a_world_that_begins_with_its_clock_runs_nothing_before(seeded, replays):
-    with seeded({"jobs": [DAILY]}, profile="server") as server:
+    with seeded({"jobs": [DAILY, AT_ONCE]}, profile="server") as server:
         world = RawWorld(server.world("one").url)
         world.admin("PUT", "clock", CLOCK)
         assert [row["dateCreated"] for row in world.admin("GET", "state")["sinkRequests"]] == [NOW]
