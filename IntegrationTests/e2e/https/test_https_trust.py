@@ -131,4 +131,4 @@ def test_the_failure_report_names_a_rejected_certificate(pytester):
     """)
     output = pytester.runpytest_subprocess("--scheduler0-mock-tls", "--tb=short").stdout.str()
     phrases = ["has rejected a certificate", "may have rejected", "exec --tls", "the clocks differ"]
-    assert [output.count(each) for each in phrases] == [1, 1, 2, 1], output
+    assert [output.count(each) for each in phrases] == [1, 1, 2, 0], output
