@@ -24,8 +24,10 @@ extension HTTPAddress.Server {
 
     /// The IP address that the host stands for in any notation, such as `127.1`, `2130706433` or `::ffff:127.0.0.1`.
     package var address: [UInt8]? {
-        var legacy = in_addr()
-        if inet_aton(host, &legacy) != 0 { return withUnsafeBytes(of: legacy.s_addr) { Array($0) } }
+        // An optimised build attributes the members of `in_addr` to a private module of SwiftNIO, so none is named.
+        var legacy = [UInt8](repeating: 0, count: 4)
+        let isIPv4 = legacy.withUnsafeMutableBytes { inet_aton(host, $0.bindMemory(to: in_addr.self).baseAddress) != 0 }
+        if isIPv4 { return legacy }
         guard let bytes = Self.addressBytes(host) else { return nil }
         return bytes.starts(with: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 255, 255]) ? Array(bytes.suffix(4)) : bytes
     }
