@@ -318,7 +318,7 @@ fuzz: packages
 
 # If SCHEDULER0_MOCK_BINARY names a program, the benchmarks measure that one and nothing is built.
 bench: $(if $(SCHEDULER0_MOCK_BINARY),,bench-tools)
-	@bash .ci/packages python wrk java
+	@bash .ci/packages python wrk java node go
 	@python=$$(bash .ci/venv bench) && $$python Benchmarks/bench.py $(ARGS)
 
 bench-%:
@@ -326,6 +326,7 @@ bench-%:
 
 bench-tools: build
 	$(BUILD_RELEASE) --product bare-server
+	$(BUILD_RELEASE) --product swift-receiver
 
 soak: $(if $(SCHEDULER0_MOCK_BINARY),,build)
 	python3 Benchmarks/soak.py $(ARGS)

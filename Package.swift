@@ -213,6 +213,9 @@ if Context.environment["S0MOCK_TEST_PROGRAMS"] != nil {
             name: "bare-server", dependencies: ["MockCore", "MockServer", logging, nioCore, nioHTTP1, nioPosix],
             path: "Benchmarks/BareServer", swiftSettings: strict),
         .executableTarget(
+            name: "swift-receiver", dependencies: ["CivilTime", "Scheduler0Testing", "WireJSON"],
+            path: "Benchmarks/Receivers/Swift", swiftSettings: strict),
+        .executableTarget(
             name: "trigger-runs", dependencies: ["APSchedulerTriggers", "CivilTime", "WireJSON"],
             path: "IntegrationTests/flask/TriggerRuns", swiftSettings: strict),
     ]
@@ -235,6 +238,9 @@ if Context.environment["S0MOCK_RELEASE"] != nil {
     #if os(Linux)
         // A test program cannot be static, so this cannot be a flag of the whole build.
         let flags = ["-static-executable", "-l_FoundationCollections", "-l_FoundationCShims"]
-        for target in package.targets where target.type == .executable { target.linkerSettings = [.unsafeFlags(flags)] }
+        // Swift Testing has no static library.
+        for target in package.targets where target.type == .executable && target.name != "swift-receiver" {
+            target.linkerSettings = [.unsafeFlags(flags)]
+        }
     #endif
 }

@@ -10,6 +10,7 @@ from dataclasses import replace
 
 import copies
 import firing
+import handlers
 import indexes
 import moto_peer
 import moves
@@ -31,6 +32,11 @@ BENCHMARKS = [
     Benchmark("suite", peers.measure_suite, rounds=5),
     Benchmark("worlds", run.measure_worlds, rounds=3),
     Benchmark("receivers", firing.measure_python_receivers, rounds=3),
+    Benchmark("python", handlers.measure_python, rounds=3),
+    Benchmark("node", handlers.measure_node, rounds=3),
+    Benchmark("go", handlers.measure_go, rounds=3),
+    Benchmark("swift", handlers.measure_swift, rounds=3),
+    Benchmark("sink", handlers.measure_sink, rounds=3),
     Benchmark("day", firing.measure_day),
     Benchmark("sweep", sweep.measure),
     Benchmark("wiremock", peers.measure_wiremock),

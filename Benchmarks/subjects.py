@@ -36,10 +36,13 @@ class Subject:
 
     @property
     def bare_server(self) -> str:
+        return self.tool("bare-server")
+
+    def tool(self, name: str) -> str:
         """Both products share the one that was built with the program under test."""
-        path = Path(program_under_test()).with_name("bare-server")
+        path = Path(program_under_test()).with_name(name)
         if not path.exists():
-            raise SystemExit(f"{path} is missing: build the product bare-server beside the program under test")
+            raise SystemExit(f"{path} is missing: build the product {name} beside the program under test")
         return str(path)
 
     def run_pytest(self, file: Path, *arguments: str, plugin: str = "scheduler0_mock") -> tuple[float, str]:

@@ -14,13 +14,29 @@ import (
 type connection struct {
 	*net.TCPConn
 	hasResponded atomic.Bool
+	isHandling   atomic.Bool
 }
 
+// accept tells the server that a handler is about to run. If a connection that the server has kept closes before that,
+// the server sends the webhook again.
+func (c *connection) accept() error {
+	c.hasResponded.Store(false)
+	c.isHandling.Store(true)
+	_, err := io.WriteString(c.TCPConn, "HTTP/1.1 102 Processing\r\n\r\n")
+	return err
+}
+
+// Write gives up the connection if a response begins while its handler runs, because net/http would not read the next
+// webhook before that handler returns.
 func (c *connection) Write(content []byte) (int, error) {
-	if isInterim := bytes.HasPrefix(content, []byte("HTTP/1.1 1")); !isInterim {
-		c.hasResponded.Store(true)
+	isInterim := bytes.HasPrefix(content, []byte("HTTP/1.1 1"))
+	if isInterim || c.hasResponded.Swap(true) || !c.isHandling.Load() {
+		return c.TCPConn.Write(content)
 	}
-	return c.TCPConn.Write(content)
+	if _, err := c.TCPConn.Write(bytes.Replace(content, []byte("\r\n"), []byte("\r\nConnection: close\r\n"), 1)); err != nil {
+		return 0, err
+	}
+	return len(content), nil
 }
 
 // respondWithError sends a 500 in place of a response that is still buffered. A ResponseWriter cannot take one back.
@@ -33,7 +49,7 @@ func (c *connection) respondWithError(header http.Header, text string) {
 		StatusCode: http.StatusInternalServerError, ProtoMajor: 1, ProtoMinor: 1, Header: header, Close: true,
 		Body: io.NopCloser(strings.NewReader(text)), ContentLength: int64(len(text)),
 	}
-	_ = response.Write(c) // The webhook fails without a response too.
+	_ = response.Write(c.TCPConn) // The webhook fails without a response too.
 	_ = c.CloseWrite()
 }
 

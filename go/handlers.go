@@ -80,7 +80,12 @@ func (h *handlers) serve(handler http.Handler) (url string, err error) {
 func (h *handlers) call(handler http.Handler, response http.ResponseWriter, request *http.Request) {
 	goroutine, path, hasReturned := currentGoroutine(), request.URL.Path, false
 	connection := connectionOf(request)
-	connection.hasResponded.Store(false)
+	if connection.accept() != nil {
+		panic(http.ErrAbortHandler)
+	}
+	defer connection.isHandling.Store(false)
+	// The handler sees the headers that a server at a URL gets.
+	request.Header.Set("Connection", "close")
 	h.lock.Lock()
 	h.running[goroutine] = path
 	h.lock.Unlock()

@@ -45,3 +45,21 @@ func TestANilHandlerEndsTheDelivery(t *testing.T) {
 	dailyJob(w, "0 0 9 * * *")
 	equal(t, w.Advance(day).Succeeded, 1)
 }
+
+func TestAConnectionIsKeptUnlessAHandlerRunsOnAfterItsResponse(t *testing.T) {
+	w := New(t)
+	addresses, ended := make(chan string, 4), make(chan struct{})
+	defer close(ended)
+	w.DeliverTo(http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
+		addresses <- request.RemoteAddr
+		if w.Now().Day() == 2 {
+			response.WriteHeader(204)
+			response.(http.Flusher).Flush()
+			<-ended
+		}
+	}), "/hook")
+	dailyJob(w, "0 0 9 * * *")
+	equal(t, w.Advance(4*day).Succeeded, 4)
+	first, second, third, fourth := <-addresses, <-addresses, <-addresses, <-addresses
+	equal(t, []bool{first == second, second == third, third == fourth}, []bool{true, false, true})
+}

@@ -32,7 +32,7 @@ class Handlers {
     const listener = listenerFor(target);
     const server = http.createServer((request, response) => this.#call(listener, request, response));
     // Node would respond 408 to a webhook that stays unread while a debugger has paused the process.
-    server.headersTimeout = server.requestTimeout = 0;
+    server.headersTimeout = server.requestTimeout = server.keepAliveTimeout = 0;
     this.#servers.push(server);
     await once(server.listen(0, "127.0.0.1").unref(), "listening");
     return `http://127.0.0.1:${server.address().port}`;
@@ -48,6 +48,7 @@ class Handlers {
    * @param {http.RequestListener} listener @param {http.IncomingMessage} request @param {http.ServerResponse} response
    */
   async #call(listener, request, response) {
+    if (!accept(request, response)) return;
     try {
       const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
@@ -68,6 +69,23 @@ class Handlers {
     if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0, isAssertion });
     this.#errorsByPlace.get(place).count += 1;
   }
+}
+
+/**
+ * The server keeps its connection, which an earlier handler may have closed, or blocked by never ending its response.
+ * If the connection closes before the 102, the server knows that no handler has run, and sends the webhook again.
+ * @param {http.IncomingMessage} request @param {http.ServerResponse} response
+ */
+function accept(request, response) {
+  if (!response.socket?.writable) {
+    request.socket.destroy();
+    return false;
+  }
+  response.writeProcessing();
+  // The handler sees the headers that a server at a URL gets.
+  request.headers.connection = "close";
+  request.rawHeaders.push("Connection", "close");
+  return true;
 }
 
 /** @param {import("./index.d.ts").Handler} target @returns {http.RequestListener} */

@@ -44,7 +44,10 @@ package struct Delivery: Sendable, Identifiable {
     /// The URL to connect to. It differs from `url` for a sink under an address that only clients can reach.
     package var insideURL: String { addresses?.insideURL(ofSink: url) ?? url }
 
-    package var isForSink: Bool { url.contains("/__sink/") }
+    package var isForSink: Bool {
+        let bytes = url.utf8
+        return bytes.indices.contains { bytes[$0] == UInt8(ascii: "/") && bytes[$0...].starts(with: "/__sink/".utf8) }
+    }
     package var sinkName: Substring? { URLParts(url).sinkName }
 
     /// Describes the run that caused a delivery. It is not part of the HTTP request.

@@ -69,7 +69,8 @@ struct Firing<Source: JobSource> {
     private func launch(_ runs: [Run<Source.Job>]) throws {
         let awaited = runs.filter { $0.fault?.effect != .unrecorded }
         for run in awaited { try schedules.fly(job: run.jobID, attemptAt: run.attemptAt) }
-        try send(runs, for: awaited.map(\.jobID))
+        // A key path into a generic type would be built anew at every call.
+        try send(runs, for: awaited.map { $0.jobID })
         for run in runs where run.fault?.effect == .unrecorded { try finish(run, nil) }
         // The two webhooks race, so only the original decides the run's outcome.
         if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: []) }
@@ -80,9 +81,9 @@ struct Firing<Source: JobSource> {
         var delivery = try source.delivery(engine.deliveries.nextID(), of: runs)
         delivery.cause.at = engine.clock.now
         delivery.cause.jobs = try runs.map { try source.name(of: $0.jobID) }
-        delivery.cause.attempt = (runs.map(\.attempt).max() ?? 0) + 1
+        delivery.cause.attempt = (runs.map { $0.attempt }.max() ?? 0) + 1
         delivery.cause.runAt = runs[0].runAt
-        delivery.cause.faults = runs.compactMap(\.fault?.name)
+        delivery.cause.faults = runs.compactMap { $0.fault?.name }
         engine.deliveries.decided.append(
             ActiveDelivery(delivery: engine.withFaults(delivery), source: Source.number, jobs: jobs))
     }

@@ -331,3 +331,33 @@ test("tasks move by hand, outcomes replace webhooks, and prompts are stubbed", a
   await world.prompts({ prompt: "Envía*", jobs: [{ cronExpression: "0 9 * * 1" }] });
   assert.match(JSON.stringify(await world.api("POST", "ai/prompt", { prompt: "Envía el informe" })), /0 9 \* \* 1/);
 });
+
+for (
+  const [what, finish, connections] of [
+    ["ends its response", (response) => response.end(), 1],
+    ["closes the socket after its response", (response) => response.end().req.socket.destroy(), 20],
+    ["ends the socket after its response", (response) => response.end().req.socket.end(), 20],
+    ["never ends a complete response", (response) => response.writeHead(204).flushHeaders(), 20],
+  ]
+) {
+  test(`each webhook is handled once if the handler ${what}`, async (t) => {
+    const world = await newWorld(t), sockets = [];
+    await world.deliverTo((request, response) => {
+      sockets.push(request.socket);
+      assert.equal(request.headers.connection, "close");
+      finish(response);
+    }, "/due");
+    await dailyJob(world);
+    assert.equal((await world.advance("20d")).succeeded, 20);
+    assert.deepEqual([sockets.length, new Set(sockets).size], [20, connections]);
+  });
+}
+
+test("a webhook whose handler closes the kept connection is not sent again", async (t) => {
+  const world = await newWorld(t);
+  let calls = 0;
+  await world.deliverTo((request, response) => ++calls === 2 ? request.socket.destroy() : response.end(), "/due");
+  await dailyJob(world);
+  const { succeeded, failed } = await world.advance("3d");
+  assert.deepEqual([calls, succeeded, failed], [3, 2, 1]);
+});

@@ -77,7 +77,11 @@ protocol MockedAPI: AnyObject {
     /// Why the run that just ended failed without a webhook.
     func failureReason(of job: Int64, _ db: Database) throws -> String
     /// The finished runs of every job between two instants, inclusive.
-    func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory]
+    ///
+    /// - Parameter needed: The IDs of some jobs, if the others may be left out.
+    func history(
+        from: Instant, to: Instant, evenDeleted: Bool, needed: Set<String>?, _ db: Database
+    ) throws -> [JobHistory]
     func timeZones(_ db: Database) throws -> [String]
     /// What in its state or its settings keeps jobs from running, with one sentence for each cause.
     func stateNotices(_ db: Database) throws -> [String]

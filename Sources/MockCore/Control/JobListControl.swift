@@ -14,6 +14,14 @@ package enum JobListControl {
         return ControlResponse.json(.object(list))
     }
 
+    package static func showJob(_ request: ControlRequest) throws -> HTTPResponse {
+        let (api, number) = try request.job()
+        guard let job = try request.access({ db in try api.summaries(of: [number], db).first }) else {
+            throw request.missingJob
+        }
+        return ControlResponse.json(JobLabels.added(to: [job.json])[0])
+    }
+
     package static func makeJob(_ request: ControlRequest) throws -> HTTPResponse {
         let job = try write(request) { db in try request.scheduler0.createJob(request.body, db) }
         return ControlResponse.json(job.json, status: 201)

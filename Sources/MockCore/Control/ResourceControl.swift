@@ -5,11 +5,12 @@ package enum ResourceControl {
     package static func listResources(_ request: ControlRequest) throws -> HTTPResponse {
         let api = request.scheduler0
         let limit = request.parameters.number("limit") ?? 0
-        func rows(_ table: String, _ columns: String, _ json: (Row) -> JSON) throws -> JSON {
-            let source = "FROM \(table) WHERE date_deleted IS NULL"
+        func rows(_ table: String, _ columns: String, only id: Int64? = nil, _ json: (Row) -> JSON) throws -> JSON {
+            let source = "FROM \(table) WHERE date_deleted IS NULL" + (id == nil ? "" : " AND id = ?2")
             return try request.access { db in
-                let total = try db.count("SELECT COUNT(*) \(source)")
-                let rows = try db.all("SELECT \(columns) \(source) ORDER BY id LIMIT ?", [limit], json)
+                let total = try db.count("SELECT COUNT(*) \(source)", id == nil ? [] : [limit, id])
+                let query = "SELECT \(columns) \(source) ORDER BY id LIMIT ?1"
+                let rows = try db.all(query, id == nil ? [limit] : [limit, id], json)
                 return ["total": .int(total), "rows": .array(rows)]
             }
         }
@@ -17,7 +18,9 @@ package enum ResourceControl {
         let credentials = try rows("credentials", StoredCredential.columns) {
             StoredCredential($0).members(api).json
         }
-        let executors = try rows("executors", StoredExecutor.columns) { StoredExecutor($0).members(api).json }
+        let executors = try rows("executors", StoredExecutor.columns, only: request.parameters.number("executor")) {
+            StoredExecutor($0).members(api).json
+        }
         return ControlResponse.json(["projects": projects, "executors": executors, "credentials": credentials])
     }
 }

@@ -30,13 +30,17 @@ package enum TimelineControl {
         let step = Span(milliseconds: parameters.number("step") ?? 60_000)
         let wanted = parameters.text("jobs").map { Set($0.split(separator: ",").map(String.init)) }
         let apis = request.world.apis
+        let isLanesOnly = parameters.flag("lanesOnly")
         let history = try request.access { db in
-            try apis.flatMap { try $0.history(from: from, to: to, evenDeleted: parameters.flag("deleted"), db) }
+            try apis.flatMap {
+                try $0.history(
+                    from: from, to: to, evenDeleted: parameters.flag("deleted"), needed: isLanesOnly ? wanted : nil, db)
+            }
         }
-        let zones = try request.access { db in Set(try apis.flatMap { try $0.timeZones(db) }) }
+        let zones = isLanesOnly ? [] : try request.access { db in Set(try apis.flatMap { try $0.timeZones(db) }) }
         func isShown(_ job: JSON) -> Bool { wanted?.contains(job.stringValue ?? job.text) ?? true }
         var planned = try request.engine.stretches(in: from...to, gap: step, of: isShown)
-        if wanted != nil {
+        if wanted != nil, !isLanesOnly {
             // Jobs that are not shown matter only for `idle`. They are forecast separately, so that they do not use up
             // the limits of the jobs that are shown.
             let others = try request.engine.stretches(in: from...to, gap: step) { !isShown($0) }
@@ -59,7 +63,8 @@ package enum TimelineControl {
         let isTruncated = horizon != nil || changes.contains { $0.count > maximumShifts }
         return ControlResponse.json([
             "from": .string(from.rfc3339()), "to": .string(to.rfc3339()),
-            "truncated": .bool(isTruncated), "lanes": .array(lanes), "idle": .array(idle(known, step)),
+            "truncated": .bool(isTruncated), "lanes": .array(lanes),
+            "idle": .array(isLanesOnly ? [] : idle(known, step)),
             "shifts": .array(changes.flatMap { $0.prefix(maximumShifts) }),
         ])
     }

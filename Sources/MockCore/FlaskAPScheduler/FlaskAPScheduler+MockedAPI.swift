@@ -80,7 +80,7 @@ extension FlaskAPScheduler: MockedAPI {
         }
         let request = FlaskRequest(api: self, db: db, id: id, body: .none)
         _ = try status == "active" ? FlaskJobs.resume(request) : FlaskJobs.pause(request)
-        return try FlaskJob.find(number: job, db).map { try summary($0, lastCall: lastCalls(db)[id], db) }
+        return try summaries(of: [job], db).first
     }
 
     func deleteJob(_ job: Int64, _ db: Database) throws { try FlaskPlanner(api: self, db: db).remove(job) }
@@ -122,7 +122,9 @@ extension FlaskAPScheduler: MockedAPI {
         return [advice] + calls
     }
 
-    func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory] {
+    func history(
+        from: Instant, to: Instant, evenDeleted: Bool, needed: Set<String>?, _ db: Database
+    ) throws -> [JobHistory] {
         var calls: [String: ArraySlice<PastRun>] = [:]
         _ = try db.all("SELECT job_id, at, failed FROM flask_calls WHERE at BETWEEN ? AND ? ORDER BY at", [from, to]) {
             calls[$0[0], default: []].append(PastRun(at: $0[1], succeeded: !($0[2] as Bool), attempts: 1))

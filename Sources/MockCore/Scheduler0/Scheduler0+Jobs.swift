@@ -95,8 +95,7 @@ extension Scheduler0 {
             try Planner(api: self, db: db).planChanged(job: id, throughAPI: false)
         }
         try countWrite(db)
-        try pastRuns.readNews(db, options)
-        return try StoredJob.find(id, in: db).map { try summary($0, db) }
+        return try summaries(of: [id], db).first
     }
 
     /// Runs `DELETE /jobs/{id}` as the operator.
@@ -139,9 +138,13 @@ extension Scheduler0 {
         return hasExecutor ? "it is scripted to fail" : "its executor was deleted"
     }
 
-    func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory] {
+    func history(
+        from: Instant, to: Instant, evenDeleted: Bool, needed: Set<String>?, _ db: Database
+    ) throws -> [JobHistory] {
         try pastRuns.readNews(db, options)
-        return try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL OR ? ORDER BY id", [evenDeleted]) {
+        let ids = needed?.compactMap { Int64($0) } ?? [.min, .max]
+        let query = "SELECT id FROM jobs WHERE (date_deleted IS NULL OR ?) AND id BETWEEN ? AND ? ORDER BY id"
+        return try db.all(query, [evenDeleted, ids.min(), ids.max()]) {
             (job: .int($0[0]), runs: pastRuns.runs(of: $0[0], from: from, to: to))
         }
     }

@@ -33,9 +33,14 @@ extension World {
     }
 
     /// An empty webhook for each executor that has or had a job. It shows where that executor's webhooks go.
-    package func webhookTargets() throws -> [Delivery] {
-        let query = "SELECT \(StoredExecutor.columns) FROM executors WHERE id IN (SELECT executor_id FROM jobs)"
-        let executors = try engine.store.access { db in try db.all(query, [], StoredExecutor.init) }
+    package func webhookTargets(ofExecutor id: Int64? = nil) throws -> [Delivery] {
+        let query = """
+            SELECT \(StoredExecutor.columns) FROM executors
+            WHERE id IN (SELECT executor_id FROM jobs WHERE executor_id = COALESCE(?, executor_id) LIMIT ?)
+            """
+        let executors = try engine.store.access { db in
+            try db.all(query, [id, id == nil ? Int64.max : 1], StoredExecutor.init)
+        }
         return executors.filter { $0.type == .webhookURL }.map {
             WebhookCall(executor: $0, api: scheduler0).delivery(id: 0, body: .null)
         }

@@ -42,6 +42,7 @@ enum ControlTable {
 
         // Jobs
         "listAllJobs": .init(.core(JobListControl.listAllJobs)),
+        "showJob": .init(.core(JobListControl.showJob)),
         "makeJob": .init(.core(JobListControl.makeJob), event: "job"),
         "changeJob": .init(.core(JobListControl.changeJob), event: "job"),
         "deleteJob": .init(.core(JobListControl.deleteJob), event: "job"),

@@ -85,11 +85,13 @@ struct HTTPDeliveryClient: Sendable {
         var request = DeliveryRequest(delivery)
         for _ in 0..<Self.redirectLimit {
             try admit(request.url, of: delivery)
-            var answer = try await client.send(
-                HTTPClient.Request(
-                    request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
-                    reading: Self.reading),
-                within: limit - clock.uptime)
+            var sent = HTTPClient.Request(
+                request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
+                reading: Self.reading)
+            // Both ends of a connection to a test package are ours. A redirect may lead to any other server.
+            sent.keepsConnection = delivery.isInProcess && redirects.isEmpty
+            let eventLoop = sent.keepsConnection ? MoveThread.current?.eventLoop : nil
+            var answer = try await client.send(sent, within: limit - clock.uptime, on: eventLoop)
             if answer.header(SinkResponse.timeoutHeader) != nil { return Delivered(outcome: .timedOut) }
             // SwiftNIO does not trim trailing whitespace from header values.
             answer.headers = answer.headers.map { ($0.name, String($0.value.trimmingBlanks)) }

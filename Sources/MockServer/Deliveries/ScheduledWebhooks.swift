@@ -45,6 +45,13 @@ final class ScheduledWebhooks {
         }
     }
 
+    /// Serves the sinks at once, so that they need no task.
+    func startAndServeSinks(in actor: isolated WorldActor) {
+        willServeSinks = true
+        start(in: actor)
+        _ = serveSinks(in: actor)
+    }
+
     /// Delivers and logs the webhooks that are due for the world's own sinks, and returns whether there were any.
     func serveSinks(in actor: isolated WorldActor) -> Bool {
         defer { willServeSinks = false }
@@ -65,21 +72,33 @@ final class ScheduledWebhooks {
     private func send(_ delivery: Delivery, _ sinkResponse: SinkResponse?, in actor: isolated WorldActor)
         -> Task<Void, Never>
     {
-        Task {
-            // An application's handler may read a sink.
-            actor.serveSinks()
-            let start = clock.uptime
-            var row = delivery
-            var delivered = Delivered(outcome: .cancelled)
-            if !Task.isCancelled, let sent = early.takeUnlogged(for: delivery) {
-                (row, delivered) = (sent.row, await sent.outcome.value)
-            } else if !Task.isCancelled {
-                delivered = await ExtraWebhooks(clock: clock).deliver(
-                    delivery, sinkResponse: sinkResponse, through: actor)
-            }
-            settle(row, delivered, since: start, in: actor)
-            if !actor.isStopped { actor.worldChanged() }
+        guard delivery.isInProcess, let thread = MoveThread.current else {
+            return Task { await finishSending(delivery, sinkResponse, in: actor) }
         }
+        return Self.send(delivery, sinkResponse, on: thread, through: actor)
+    }
+
+    /// The task begins outside the actor, which would choose another thread for it. Only one of these webhooks is
+    /// under way at a time, so they keep their order.
+    private static func send(
+        _ delivery: Delivery, _ sinkResponse: SinkResponse?, on thread: MoveThread, through actor: WorldActor
+    ) -> Task<Void, Never> {
+        Task(executorPreference: thread.executor) { await actor.finishSending(delivery, sinkResponse) }
+    }
+
+    func finishSending(_ delivery: Delivery, _ sinkResponse: SinkResponse?, in actor: isolated WorldActor) async {
+        // An application's handler may read a sink.
+        actor.serveSinks()
+        let start = clock.uptime
+        var row = delivery
+        var delivered = Delivered(outcome: .cancelled)
+        if !Task.isCancelled, let sent = early.takeUnlogged(for: delivery) {
+            (row, delivered) = (sent.row, await sent.outcome.value)
+        } else if !Task.isCancelled {
+            delivered = await ExtraWebhooks(clock: clock).deliver(delivery, sinkResponse: sinkResponse, through: actor)
+        }
+        settle(row, delivered, since: start, in: actor)
+        if !actor.isStopped { actor.worldChanged() }
     }
 
     private func settle(

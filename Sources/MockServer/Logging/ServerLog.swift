@@ -45,14 +45,17 @@ struct ServerLog: WorldObserver {
     func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {
         let delivery = completed.delivery
         let outcome = completed.delivered.outcome
+        let isRoutine = outcome.succeeded || delivery.isForContractSuite
+        let routineLevel: Logger.Level = turn.world.isClockFrozen ? .debug : .info
+        if isRoutine, routineLevel < logger.logLevel { return }
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
         let result = "webhook \(delivery.method) \(completed.maskedURL): \(outcome)\(fault)"
         let line = result + (completed.delivered.redirectNote.map { " (\($0))" } ?? "")
         // A login page's URL can be new each time.
         let key = result + (completed.delivered.redirects.isEmpty ? "" : " (redirected)")
         let metadata = metadata(jobs: delivery.cause.jobs)
-        if outcome.succeeded || delivery.isForContractSuite {
-            logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)
+        if isRoutine {
+            logger.log(level: routineLevel, "\(line)", metadata: metadata)
         } else if let line = repeats.line(line, key: key) {
             logger.warning("\(line)", metadata: metadata)
         }

@@ -37,6 +37,7 @@ public enum MockServer {
     ///
     /// - Throws: ``StartError`` when it cannot listen, when the seed is wrong or when the data file cannot be read.
     public static func start(_ options: ServerOptions) async throws(StartError) -> RunningServer {
+        _ = MoveThread.all
         var listeners: [Listener] = []
         do {
             // Binding comes first, so that a second server on the same port fails before it touches the database. The

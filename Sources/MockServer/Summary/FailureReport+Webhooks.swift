@@ -8,9 +8,14 @@ extension FailureReport {
     var webhooks: [String] {
         var arrived = Groups<CompletedDelivery>()
         var failed = Groups<CompletedDelivery>()
+        var placesByURL: [String: String] = [:]
         for delivery in deliveries {
-            var place = delivery.maskedURL
-            for url in [facts.url, facts.insideURL] { place.replace("\(url)/__sink/", with: "the sink ") }
+            var place =
+                placesByURL[delivery.delivery.url]
+                ?? [facts.url, facts.insideURL].reduce(delivery.maskedURL) {
+                    $0.replacing("\($1)/__sink/", with: "the sink ")
+                }
+            placesByURL[delivery.delivery.url] = place
             if let redirect = delivery.delivered.redirects.last { place += " (redirected, as \(redirect.method))" }
             let outcome = delivery.delivered.outcome
             if outcome.succeeded {

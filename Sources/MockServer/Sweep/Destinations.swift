@@ -42,7 +42,7 @@ struct Destinations {
 
     /// Moves what has happened since the last trace into this one.
     mutating func report(to trace: inout Trace, of world: World) {
-        let targets = (trace.notingError(of: world.webhookTargets) ?? []).filter { !$0.isForSink }
+        let targets = (trace.notingError(of: { try world.webhookTargets() }) ?? []).filter { !$0.isForSink }
         trace.routes = Set(targets.map(\.route)).map(SecretMask.masked(text:)).sorted()
         trace.calledRoutes = calledRoutes.map(SecretMask.masked(text:)).sorted()
         trace.hosts = Hosts(called: calledHosts.sorted(), known: Set(targets.compactMap(\.outsideHost)).sorted())

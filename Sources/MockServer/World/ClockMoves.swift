@@ -6,6 +6,9 @@ import MockCore
 final class ClockMoves {
     typealias Ticket = Int
 
+    /// After working for this long without a wait, an advance lets the world's other requests have their turn.
+    private static let longestTurn = Duration.milliseconds(1)
+
     let gate = RequestGate()
     /// A replay switches this off, because its recording says when workers timed out.
     var timesOutWorkers = true
@@ -14,7 +17,8 @@ final class ClockMoves {
     private var lastTicket = 0
     private var current: Ticket?
     private var waiting: [CheckedContinuation<Void, Never>] = []
-    private var sleeper: CheckedContinuation<Void, Never>?
+    private var sleeper: Sleeper?
+    private var sleepsForDeliveries = false
     /// The moves that were asked to stop early, at whatever instant they have reached.
     private var ended: Set<Ticket> = []
     /// The callers of `endCurrent` that wait for the current move's response.
@@ -73,9 +77,15 @@ final class ClockMoves {
     }
 
     private func awaitDeliveries(_ ticket: Ticket, isolation: isolated (any Actor)? = #isolation) async {
-        while world.standsForDeliveries, goesOn(ticket) {
-            await withCheckedContinuation { sleeper = $0 }
-        }
+        sleepsForDeliveries = true
+        while world.standsForDeliveries, goesOn(ticket) { await sleep() }
+        sleepsForDeliveries = false
+    }
+
+    private func sleep(isolation: isolated (any Actor)? = #isolation) async {
+        let new = Sleeper()
+        sleeper = new
+        await new.sleep()
     }
 
     /// Waits until the awaited runs have changed, for at most the webhook timeout. Each result therefore gives a worker
@@ -91,7 +101,7 @@ final class ClockMoves {
         }
         defer { timer?.cancel() }
         while world.awaitedRunCount == count, goesOn(ticket) {
-            await withCheckedContinuation { sleeper = $0 }
+            await sleep()
         }
         // The worker's report has been handled and the next run has not begun, so a recording can take a checkpoint.
         actor.worldChanged()
@@ -100,16 +110,17 @@ final class ClockMoves {
     /// Runs the advance that the world has begun, until it reaches its target or is ended. At each instant it waits for
     /// the deliveries, and then for the workers.
     private func advance(_ ticket: Ticket, in actor: isolated WorldActor) async -> HTTPResponse {
+        var turnBegan = ContinuousClock.now
         while goesOn(ticket) {
-            let step = world.stepAdvance()
-            actor.worldChanged()
-            switch step {
-            case .more: await Task.yield()
+            switch actor.stepAdvance() {
+            case .deliveries where world.standsForDeliveries:
+                await awaitDeliveries(ticket)
+                turnBegan = .now
+            case .more, .deliveries:
+                guard turnBegan.duration(to: .now) >= Self.longestTurn else { continue }
+                await MoveThread.yield()
+                turnBegan = .now
             case .pause(let pause): try? await Task.sleep(for: pause.duration)
-            case .deliveries:
-                // Doing this here keeps it off the threads of connections, whose requests would otherwise do it.
-                actor.serveSinks()
-                if world.standsForDeliveries { await awaitDeliveries(ticket) } else { await Task.yield() }
             case .workers: await awaitWorkers(ticket, in: actor)
             case .finished(let response): return response
             }
@@ -143,6 +154,6 @@ final class ClockMoves {
     /// Call this whenever a delivery or an awaited run may have ended.
     func worldChanged() {
         gate.standsForWorkers = world.awaitedRunCount > 0 && !world.standsForDeliveries && current.map(goesOn) == true
-        sleeper.take()?.resume()
+        if !world.standsForDeliveries || !sleepsForDeliveries || current.map(goesOn) != true { sleeper.take()?.wake() }
     }
 }

@@ -130,7 +130,7 @@ actor WorldActor {
 
     // MARK: Time
 
-    /// Runs a handler that moves the clock or needs it to stand still, normally on a `LongWork` thread.
+    /// Runs a handler that moves the clock or needs it to stand still, normally on a `MoveThread`.
     func moveClock(
         thenAwaitingDeliveries: Bool, _ handler: @escaping @Sendable (WorldTurn) -> HandlerResult
     ) async -> HTTPResponse {
@@ -142,7 +142,7 @@ actor WorldActor {
         // A test's set-up has already chosen a thread that suits the size of its seed.
         let staysHere = world.awaitsSeed
         let response = await withTaskCancellationHandler {
-            staysHere ? await move() : await Task(executorPreference: LongWork.threads) { await move() }.value
+            staysHere ? await move() : await MoveThread.run(move)
         } onCancel: {
             Task { await self.end(ticket) }
         }
@@ -227,6 +227,18 @@ actor WorldActor {
 
     /// Under a frozen clock, delivers and logs the webhooks that are due for the world's own sinks.
     func serveSinks() { if webhooks.serveSinks(in: self) { worldChanged() } }
+
+    /// Runs one step of the advance, and serves the sinks that it calls.
+    func stepAdvance() -> AdvanceStep {
+        let step = world.stepAdvance()
+        webhooks.startAndServeSinks(in: self)
+        worldChanged()
+        return step
+    }
+
+    func finishSending(_ delivery: Delivery, _ sinkResponse: SinkResponse?) async {
+        await webhooks.finishSending(delivery, sinkResponse, in: self)
+    }
 
     /// Sends one webhook to its receiver, without extra copies and without logging it.
     ///

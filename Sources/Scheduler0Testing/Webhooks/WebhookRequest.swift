@@ -18,7 +18,9 @@ extension TestWorld {
         init(_ request: HTTPRequest) {
             method = request.method
             target = request.target
-            headers = request.headers.map { HeaderField($0.name, $0.value) }
+            // The handler sees the headers that a server at a URL gets.
+            let fields = request.headers.filter { $0.name != "Connection" } + [("Connection", "close")]
+            headers = fields.map { HeaderField($0.name, $0.value) }
             body = request.body
         }
     }

@@ -5,6 +5,7 @@ import NIOHTTP1
 final class ClientExchange {
     let head: HTTPRequestHead
     let body: [UInt8]
+    private let keepsConnection: Bool
     private let reading: HTTPClient.Reading
     private let receiver: (@Sendable ([UInt8]) -> Void)?
     private let server: HTTPAddress.Server
@@ -12,9 +13,9 @@ final class ClientExchange {
     private let promise: EventLoopPromise<HTTPClient.Answer>
     private var timers: [Scheduled<Void>] = []
     private var connection: ExchangeConnection?
-    /// Whether the connection is reused. If such a connection closes, the server may only have closed it for being
-    /// idle.
-    private(set) var isOnKeptConnection = false
+    /// Whether the request may be sent again if its connection closes now. That needs a reused connection, which the
+    /// server may only have closed for being idle.
+    private(set) var isRepeatable = false
     private var repeatedAfter: String?
     /// This is nil until the head of the response has arrived.
     private var answer: HTTPClient.Answer?
@@ -28,6 +29,7 @@ final class ClientExchange {
     ) {
         self.head = head
         body = request.body
+        keepsConnection = request.keepsConnection
         reading = request.reading
         receiver = request.receiver
         self.server = server
@@ -43,7 +45,7 @@ final class ClientExchange {
     }
 
     func begin(on kept: ExchangeConnection?, within limit: TimeAmount) {
-        guard let pacer = client.pacer else { return start(on: kept, within: limit) }
+        guard let pacer = client.pacer, kept == nil else { return start(on: kept, within: limit) }
         pacer.acquire(server, on: eventLoop).assumeIsolated().whenSuccess {
             self.holdsSlot = true
             guard !self.isOver else { return self.releaseSlot() }
@@ -61,7 +63,7 @@ final class ClientExchange {
     private func start(on kept: ExchangeConnection?, within limit: TimeAmount) {
         end(after: limit) { .failure(.timedOut) }
         if let kept, kept.isOpen {
-            isOnKeptConnection = true
+            isRepeatable = !keepsConnection || kept.announcesRequests
             carry(on: kept)
         } else {
             connect()
@@ -75,7 +77,7 @@ final class ClientExchange {
     }
 
     private func connect() {
-        isOnKeptConnection = false
+        isRepeatable = false
         let idle = client.idle
         let server = server
         client.dialer.connect(to: server, on: eventLoop, within: connectLimit) { channel in
@@ -104,6 +106,7 @@ final class ClientExchange {
     // MARK: - The response
 
     func take(_ head: HTTPResponseHead) {
+        if keepsConnection { isRepeatable = false }
         switch head.status.code {
         case ..<100: end(.failure(.unanswered("answered with \(head.status.code), which is no status")))
         // Interim responses are skipped, because the final response follows.
@@ -138,14 +141,14 @@ final class ClientExchange {
         if let answer { end(.success(answer)) }
     }
 
-    /// Sends the request again if a reused connection closed before the response. Only reads reuse connections.
+    /// Sends the request again if a reused connection closed before the response, and that is safe.
     func connectionClosed(_ error: (any Error)?) {
         connection = nil
         guard !isOver else { return }
         if answer != nil, case .beginning = reading { return end(partialResult) }
         let message =
             error.map(NetworkErrorWords.describe) ?? "the connection was closed before the answer was complete"
-        guard isOnKeptConnection, answer == nil else { return end(.failure(.unanswered(message))) }
+        guard isRepeatable, answer == nil else { return end(.failure(.unanswered(message))) }
         repeatedAfter = message
         connect()
     }

@@ -18,6 +18,8 @@ final class ExchangeConnection: ChannelInboundHandler {
     private var idleTimer: Scheduled<Void>?
     private var isRequestOut = false
     private var isKept = false
+    /// Whether the server has sent a 102 on this connection.
+    private(set) var announcesRequests = false
     private var error: (any Error)?
 
     init(to server: HTTPAddress.Server, _ idle: IdleConnections) {
@@ -53,11 +55,12 @@ final class ExchangeConnection: ChannelInboundHandler {
         // No request is in flight, so close the connection.
         guard let call else { return close() }
         switch unwrapInboundIn(data) {
-        case .head(let head) where head.isIdleTimeout && call.isOnKeptConnection:
+        case .head(let head) where head.isIdleTimeout && call.isRepeatable:
             self.call = nil
             close()
             call.connectionClosed(ConnectionError("the server closed the connection with a 408"))
         case .head(let head):
+            if head.status == .processing { announcesRequests = true }
             isKept = head.isKeepAlive && !call.head.headers[canonicalForm: "connection"].contains { $0 == "close" }
             call.take(head)
         case .body(let bytes): call.take(bytes)
@@ -121,8 +124,12 @@ final class IdleConnections: Sendable {
 
     private let state = Mutex(State())
 
-    func take(_ server: HTTPAddress.Server) -> NIOLoopBound<ExchangeConnection>? {
-        state.withLock { $0.entries[server]?.popLast()?.connection }
+    /// - Parameter eventLoop: With nil, a connection on any event loop will do.
+    func take(_ server: HTTPAddress.Server, on eventLoop: (any EventLoop)?) -> NIOLoopBound<ExchangeConnection>? {
+        state.withLock { state in
+            let index = state.entries[server]?.lastIndex { eventLoop == nil || $0.connection.eventLoop === eventLoop }
+            return index.flatMap { state.entries[server]?.remove(at: $0).connection }
+        }
     }
 
     /// Adds the connection to the pool. Returns false if the pool has been closed.

@@ -1,12 +1,12 @@
 import HTTPSyntax
-import NIOCore
+package import NIOCore
 import NIOHTTP1
 import NIOPosix
 
 /// Calls other servers over HTTP/1.1, and follows no redirect.
 ///
 /// A write is sent once, on a connection of its own. Reads share connections, and a read is sent again if a reused
-/// connection closes before its response.
+/// connection closes before its response. Only ``Request/keepsConnection`` changes that.
 package final class HTTPClient: Sendable {
     package struct Request: Sendable {
         package var method: String
@@ -19,6 +19,9 @@ package final class HTTPClient: Sendable {
         package var reading: Reading
         /// If this is set, it receives the body of a 200 piece by piece, and the returned response has an empty body.
         package var receiver: (@Sendable ([UInt8]) -> Void)?
+        /// Lets any request share a connection, with a server that never closes an idle one. Such a request is sent
+        /// again only if the server announces each request with a 102, and the connection closes before that.
+        package var keepsConnection = false
 
         package init(
             _ method: String, _ url: String, headers: [(name: String, value: String)] = [], body: [UInt8] = [],
@@ -97,15 +100,19 @@ package final class HTTPClient: Sendable {
 
     /// Sends a request and reads its response, whatever its status.
     ///
-    /// - Parameter limit: The time allowed from now until the end of the response.
-    package func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
+    /// - Parameters:
+    ///   - limit: The time allowed from now until the end of the response.
+    ///   - chosenLoop: The event loop on which the caller runs, if the exchange is to stay on that thread.
+    package func send(
+        _ request: Request, within limit: Duration, on chosenLoop: (any EventLoop)? = nil
+    ) async throws(Failure) -> Answer {
         guard !Task.isCancelled else { throw .cancelled }
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
-        let sharesConnection = pacer == nil && HTTPMethod(rawValue: request.method).isRead
+        let sharesConnection = request.keepsConnection || pacer == nil && HTTPMethod(rawValue: request.method).isRead
         if let problem = request.syntaxProblem { throw .unanswered(problem) }
         let head = request.head(to: address, closes: !sharesConnection)
-        let kept = sharesConnection ? idle.take(address.server) : nil
-        let eventLoop = kept?.eventLoop ?? MultiThreadedEventLoopGroup.singleton.any()
+        let kept = sharesConnection ? idle.take(address.server, on: chosenLoop) : nil
+        let eventLoop = kept?.eventLoop ?? chosenLoop ?? MultiThreadedEventLoopGroup.singleton.any()
         let promise = eventLoop.makePromise(of: Answer.self)
         let limit = TimeAmount(min(limit, .seconds(1_000_000)))
         let call = NIOLoopBoundBox.makeBoxSendingValue(

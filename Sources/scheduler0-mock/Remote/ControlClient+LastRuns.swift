@@ -27,7 +27,8 @@ extension ControlClient {
         let start = end - Span.days(90)
         func marks(until end: Instant) throws -> [Remote.TimelineMark] {
             guard start < end else { return [] }
-            let path = "timeline?jobs=\(PercentEncoding.segment(job.id.text))&from=\(start)&to=\(end)&step=1000"
+            let id = PercentEncoding.segment(job.id.text)
+            let path = "timeline?jobs=\(id)&from=\(start)&to=\(end)&step=1000&lanesOnly=true"
             return try call("GET", path).required("lanes", as: [Remote.TimelineLane].self).flatMap(\.pastMarks)
         }
         var runs: [Remote.Run] = []

@@ -1,8 +1,12 @@
+import OpenAPIContract
+
 /// The reads that several commands share.
 extension ControlClient {
     func clock() throws -> Remote.Clock { try get("clock", as: Remote.Clock.self) }
 
     func jobList() throws -> Remote.JobList { try get("jobs?limit=\(Self.maximumRows)", as: Remote.JobList.self) }
+
+    func job(_ id: String) throws -> Remote.Job { try get("jobs/\(PercentEncoding.segment(id))", as: Remote.Job.self) }
 
     func faults() throws -> Remote.FaultList { try get("faults", as: Remote.FaultList.self) }
 
@@ -33,6 +37,6 @@ extension ControlClient {
 
     /// The URL to which an executor's webhooks are forwarded, if any.
     func forwardedURL(ofExecutor id: Int64?) throws -> String? {
-        try forwarding().executors.first { $0.id == id }?.url
+        try id.flatMap { try get("forwarding?executor=\($0)", as: Remote.Forwarding.self).executors.first?.url }
     }
 }

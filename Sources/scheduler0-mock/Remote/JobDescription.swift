@@ -24,9 +24,10 @@ struct JobDescription {
     init(_ job: ListedJob, _ client: ControlClient) throws {
         self.job = job
         let id = PercentEncoding.segment(job.id.text)
-        let resources = try client.call("GET", "resources?limit=\(ControlClient.maximumRows)")
-        let executors = try resources.required("executors", as: Remote.ExecutorList.self).rows
-        executor = executors.first { $0.id == job.row.executorID }
+        executor = try job.row.executorID.flatMap { executor in
+            let resources = try client.call("GET", "resources?limit=1&executor=\(executor)")
+            return try resources.required("executors", as: Remote.ExecutorList.self).rows.first
+        }
         forwardedURL = try client.forwardedURL(ofExecutor: job.row.executorID)
         nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").required("next")
         let logged = try client.webhooks(matching: "job=\(id)&limit=\(Self.runCount)")

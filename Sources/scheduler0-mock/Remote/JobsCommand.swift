@@ -22,19 +22,14 @@ struct JobsCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let list = try client.jobList()
-        let open = try client.openWebhooks()
-        let jobs = list.jobs.map { ListedJob($0, open: open) }.filter(filter.matches)
         if let id {
-            guard let job = jobs.first(where: { $0.id.text == id }) else {
-                let meant = jobs.compactMap(\.id.json.stringValue).first { $0.drop { $0 != ":" }.dropFirst() == id }
-                let advice = meant.map { "did you mean \($0)?" }
-                throw CommandFailure.cannotStart(
-                    "there is no job \(id); \(advice ?? "'scheduler0-mock jobs' lists them, and --search finds text")")
-            }
+            let job = try ListedJob(Self.job(id, client), open: client.openWebhooks())
             let description = try JobDescription(job, client)
             client.print(description.json, or: description.lines)
         } else {
+            let list = try client.jobList()
+            let open = try client.openWebhooks()
+            let jobs = list.jobs.map { ListedJob($0, open: open) }.filter(filter.matches)
             let total = list.total
             var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.row.json))]
             if !open.pending.isEmpty { json["pending"] = .array(open.pending.map(\.json)) }
@@ -42,6 +37,12 @@ struct JobsCommand: ParsableCommand {
             try client.print(.object(json), or: lines(jobs, of: total, client))
         }
         client.warnOfQuota()
+    }
+
+    private static func job(_ id: String, _ client: ControlClient) throws -> Remote.Job {
+        do { return try client.job(id) } catch CommandFailure.cannotStart(let text) where text.hasSuffix("lists them") {
+            throw CommandFailure.cannotStart("\(text), and --search finds text")
+        }
     }
 
     private func lines(_ jobs: [ListedJob], of total: Int64, _ client: ControlClient) throws -> [String] {

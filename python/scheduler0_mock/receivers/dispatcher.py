@@ -7,18 +7,18 @@ background thread or loop.
 import asyncio
 import threading
 from collections.abc import Awaitable, Iterator
-from concurrent.futures import Future
 from contextlib import contextmanager, nullcontext, suppress
 from contextvars import copy_context
+from functools import partial
 from typing import Optional
 
 from .django_connections import DjangoConnections
 from .event_loops import BackgroundLoop, Loop, close_idle, current_loop, new_loop, running_loops
 from .handling import HANDLING, Handling, Response
 from .lifespans import Lifespan, running_lifespan
+from .outcomes import Outcome
 from .targets import Target
-from .threads import new_event
-from .waiters import WaitEnded, Waiter, settle
+from .waiters import WaitEnded, Waiter, on_new_thread
 
 __tracebackhide__ = True
 
@@ -79,44 +79,55 @@ class Dispatcher:
                 if self._is_closed:
                     return handling.respond(Response(503, body=b"deliver_to() has ended"))
                 waiter = self._waiters[-1] if self._waiters else None
-            with suppress(WaitEnded), self._connections.shared_with(handling):
+            with suppress(WaitEnded), self._connections.shared_with(handling) if self._connections else nullcontext():
                 return self._run_with(waiter, handling)
 
     def _run_with(self, waiter: Optional[Waiter], handling: Handling) -> None:
-        target, lifespan = self._target, self._lifespan(waiter)
+        target = self._target
+        running = running_loops() if target.is_async else {}
+        lifespan = self._lifespan(waiter, running)
         handling.lacks_lifespan = target.interface == "asgi" and not lifespan
 
         def call() -> Optional[Awaitable[None]]:
             handling.is_inside_loop = current_loop() is not None
-            with handling.as_current(), nullcontext() if target.is_async else self._connections.lent():
-                return target.call(handling, lifespan.state if lifespan else {})
+            token = HANDLING.set(handling)
+            try:
+                with self._connections.lent() if self._connections and not target.is_async else nullcontext():
+                    return target.call(handling, lifespan.state if lifespan else {})
+            finally:
+                HANDLING.reset(token)
 
         context = (waiter.context if waiter else self._context).copy()
+        if target.is_async:
+            rest = context.run(call)  # This only creates the coroutine.
         # Django refuses queries on a thread that has an event loop.
-        if waiter and not target.is_async and not (waiter.loop and self._connections) and waiter.reserve():
+        elif waiter and not (waiter.loop and self._connections) and waiter.reserve():
             rest = waiter.call(call)
         else:
-            rest = context.run(call)
+            # On the connection's thread, a handler would see the thread-local values of earlier webhooks.
+            rest = on_new_thread(partial(context.run, call)).result()
         if rest is not None:
             self._connections.lend_to_asgiref()
-            loop = self._loop_for(handling, lifespan.loop if lifespan else None, waiter)
+            loop = self._loop_for(handling, lifespan.loop if lifespan else None, waiter, running or running_loops())
             context.run(self._await, rest, handling, loop, may_be_blocked=not waiter)
 
-    def _lifespan(self, waiter: Optional[Waiter]) -> Optional[Lifespan]:
+    def _lifespan(self, waiter: Optional[Waiter], running: dict[int, Loop]) -> Optional[Lifespan]:
         given = self._target.lifespan
         if given and given.loop.is_closed():
             raise RuntimeError("the lifespan= of deliver_to() has ended; move the clock inside its `with` block")
         if given or self._target.interface != "asgi":
             return given
-        loops = [waiter.loop if waiter else None, *running_loops().values()]
+        loops = [waiter.loop if waiter else None, *running.values()]
         return running_lifespan(self._target.layers, filter(None, dict.fromkeys(loops)))
 
     def _can_run_foreground(self, waiter: Waiter) -> bool:
         return waiter.thread == self._thread and not waiter.loop
 
-    def _loop_for(self, handling: Handling, of_lifespan: Optional[Loop], waiter: Optional[Waiter]) -> Loop:
+    def _loop_for(
+        self, handling: Handling, of_lifespan: Optional[Loop], waiter: Optional[Waiter], running: dict[int, Loop]
+    ) -> Loop:
         """Chooses a coroutine's loop. It prefers the lifespan's loop, then the test's, and then one created here."""
-        loop = of_lifespan or (waiter and waiter.loop) or running_loops().get(self._thread)
+        loop = of_lifespan or (waiter and waiter.loop) or running.get(self._thread)
         if loop and waiter and loop is waiter.loop:
             self.met_blocked_loop |= waiter.is_blocking
             return self._background_loop() if waiter.is_blocking else loop
@@ -125,7 +136,7 @@ class Dispatcher:
         with self._changed:
             for host in filter(self._can_run_foreground, reversed(self._waiters)):
                 self._foreground = self._foreground or of_lifespan or new_loop()
-                if host.run_loop(self._foreground, until=handling.released):
+                if host.run_loop(self._foreground, until=handling):
                     return self._foreground
         return self._background_loop()
 
@@ -135,7 +146,7 @@ class Dispatcher:
             return self._background.loop
 
     def _await(self, rest: Awaitable[None], handling: Handling, loop: Loop, may_be_blocked: bool) -> None:
-        outcome: Future[None] = Future()
+        outcome: Outcome[None] = Outcome()
 
         async def run() -> None:
             HANDLING.set(handling)  # A task has a context of its own.
@@ -147,12 +158,10 @@ class Dispatcher:
                 if isinstance(error, KeyboardInterrupt):
                     raise
 
-        task: Future[asyncio.Task[None]] = Future()
-        started = new_event()
-        task.add_done_callback(lambda _: started.set())
-        loop.call_soon_threadsafe(settle, task, lambda: asyncio.ensure_future(run()))
+        task: Outcome[asyncio.Task[None]] = Outcome()
+        loop.call_soon_threadsafe(task.settle, lambda: asyncio.ensure_future(run()))
         # A synchronous call of the API, such as a test invocation, may block the loop until this webhook is handled.
-        if may_be_blocked and not started.wait(WAIT_SECONDS) and task.cancel():
+        if may_be_blocked and not task.wait(WAIT_SECONDS) and task.claim():
             self.met_blocked_loop = True
             asyncio.run_coroutine_threadsafe(run(), self._background_loop())
         outcome.result()

@@ -52,7 +52,7 @@ def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
         if isinstance(stream, AsyncIterator):
             async for part in stream:
                 bodies.add(response, part)
-                if handling.released.done():
+                if handling.is_released:
                     break
         handling.respond(response)
         if background is not None:
@@ -60,7 +60,7 @@ def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
 
     for part in stream if isinstance(stream, Iterator) else ():
         bodies.add(response, part)
-        if handling.released.done():  # The stream may be endless.
+        if handling.is_released:  # The stream may be endless.
             break
     if isinstance(stream, AsyncIterator) or background is not None:
         return finish()

@@ -1,13 +1,11 @@
 """A webhook, its response, and what happened while it was handled."""
 
-from collections.abc import Iterator
-from concurrent.futures import Future
-from contextlib import contextmanager
+from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-from .threads import new_event
+from .threads import Signal
 
 Headers = list[tuple[str, str]]
 
@@ -32,11 +30,11 @@ class Webhook:
             return name, int(port)
         return self.host, 443 if self.scheme == "https" else 80
 
-    def take_header(self, name: str) -> Optional[str]:
-        """Removes a header that is meant for the receiver and not for the handler. `name` is in lower case."""
-        found = next((value for each, value in self.headers if each.lower() == name), None)
-        self.headers = [(each, value) for each, value in self.headers if each.lower() != name]
-        return found
+    def take_headers(self, *names: str) -> list[Optional[str]]:
+        """Removes the headers that are meant for the receiver, and returns their values. `names` are in lower case."""
+        values = {name.lower(): value for name, value in self.headers}
+        self.headers = [header for header in self.headers if header[0].lower() not in names]
+        return [values.get(name) for name in names]
 
 
 @dataclass
@@ -65,9 +63,11 @@ class Handling:
         self.is_inside_loop = False
         #: Whether an ASGI application was called without the state of a lifespan.
         self.lacks_lifespan = False
-        #: This future completes when the handler has finished or timed out, so that nothing need wait for it.
-        self.released: Future[None] = Future()
-        self._responded = new_event()
+        #: Whether the handler has finished or timed out, so that nothing need wait for it.
+        self.is_released = False
+        #: What `release` calls.
+        self.on_release: list[Callable[[], None]] = []
+        self._responded = Signal()
 
     @property
     def is_responded(self) -> bool:
@@ -79,19 +79,17 @@ class Handling:
         self._responded.set()
 
     def wait_for_response(self, seconds: float) -> None:
-        self._responded.wait(seconds)
+        if self._responded.wait(seconds):
+            self._responded.set()  # Another thread may wait too.
+
+    def release(self) -> None:
+        self.is_released = True
+        for each in self.on_release:
+            each()
 
     def note(self, error: Optional[BaseException]) -> None:
         if error is not None and not any(error is each for each in self.errors):
             self.errors.append(error)
-
-    @contextmanager
-    def as_current(self) -> Iterator[None]:
-        token = HANDLING.set(self)
-        try:
-            yield
-        finally:
-            HANDLING.reset(token)
 
 
 #: The current call of the handler. Tasks and threads that inherit the handler's context see it too.

@@ -6,13 +6,15 @@ While the test waits for the server, another thread makes the request, so that t
 import asyncio
 import threading
 from collections.abc import Callable, Iterator
-from concurrent.futures import Future, wait
+from concurrent.futures import Future
 from contextlib import contextmanager, suppress
-from typing import Optional, TypeVar
+from typing import TypeVar
 
 from . import frameworks
 from .addresses import keep_redirect, restore_redirected
 from .advice import advice_for, no_response
+from .connections import Connection
+from .deadlines import Deadlines
 from .dispatcher import WAIT_SECONDS, Dispatcher
 from .handling import Handling, Response, Webhook
 from .listener import Listener
@@ -45,6 +47,7 @@ class Receiver:
         self._lock = threading.Lock()
         self._pair = threading.Barrier(2)
         self._delegate = threading.local()
+        self._deadlines = Deadlines()
         self._listener = Listener(self._respond)
         self.url = self._listener.url
 
@@ -58,6 +61,7 @@ class Receiver:
     def close(self) -> None:
         self._dispatcher.close()
         self._listener.close()
+        self._deadlines.rest()
 
     # Methods that the test calls
 
@@ -92,22 +96,38 @@ class Receiver:
 
     # Methods that run on a webhook's thread
 
-    def _respond(self, webhook: Webhook) -> Response:
-        urgency, origin, timeout = map(webhook.take_header, (_URGENT, _ORIGIN, _TIMEOUT))
+    def _respond(self, webhook: Webhook, connection: Connection) -> None:
+        """Holds the response back until background work is done, because the server moves the clock once it has one.
+
+        A complete response is sent shortly before the server's timeout, even if work is still running.
+        """
+        urgency, origin, timeout = webhook.take_headers(_URGENT, _ORIGIN, _TIMEOUT)
         scheme, _, executor_host = (origin or "http://").partition("://")
         webhook.scheme, webhook.host = self.target.scheme or scheme, self.target.host
         restore_redirected(webhook)
         handling = Handling(webhook, is_urgent=urgency is not None)
 
-        def handle() -> None:
-            if urgency == "pair":
-                with suppress(threading.BrokenBarrierError):
-                    self._pair.wait(WAIT_SECONDS)
-            self.handle(handling)
-
         seconds = None if timeout == "none" else int(timeout or _USUAL_TIMEOUT) / 1000
-        response = _held_back(handling, on_new_thread(handle), seconds)
-        return keep_redirect(response, webhook, executor_host, self.url)
+        margin = min(1.0, seconds / 4) if seconds else 0
+
+        def release(is_last: bool) -> None:
+            handling.release()
+            if handling.response:
+                connection.respond(keep_redirect(handling.response, webhook, executor_host, self.url), is_last)
+
+        def release_early() -> None:
+            handling.wait_for_response(margin)
+            with suppress(OSError):
+                release(is_last=True)
+
+        if seconds:
+            self._deadlines.add(seconds - margin, release_early)
+        if urgency == "pair":
+            with suppress(threading.BrokenBarrierError):
+                self._pair.wait(WAIT_SECONDS)
+        self.handle(handling)
+        # Once `release_early` has begun, the connection must carry no other webhook for it to respond to.
+        release(is_last=bool(seconds) and not self._deadlines.cancel(release_early))
 
     def handle(self, handling: Handling) -> None:
         """Runs the handler and its background work, and always sets a response. Every webhook passes through here."""
@@ -122,18 +142,3 @@ class Receiver:
         with self._lock:
             self.errors = [*self.errors, *handling.errors][-MOST_ERRORS:]
             self.advice = self.advice.union(advice_for(self.target, handling))
-
-
-def _held_back(handling: Handling, finished: "Future[None]", timeout: Optional[float]) -> Response:
-    """Delays the response until background work is done, because the server moves the clock once it has a response.
-
-    A complete response is sent shortly before the server's timeout, even if work is still running.
-    """
-    margin = min(1.0, timeout / 4) if timeout else 0
-    wait([finished], timeout - margin if timeout else None)
-    handling.wait_for_response(margin)
-    handling.released.set_result(None)
-    if not handling.is_responded:
-        finished.result()
-    assert handling.response
-    return handling.response

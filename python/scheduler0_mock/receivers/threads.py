@@ -3,6 +3,7 @@
 import socket
 import threading
 from collections.abc import Callable
+from typing import Optional
 
 _Event, _Condition, _Lock = threading.Event, threading.Condition, threading.Lock
 
@@ -18,6 +19,27 @@ class _Thread(threading.Thread):
 def has_green_threads() -> bool:
     """Whether gevent or eventlet has replaced the socket type, so that one greenlet runs while another waits."""
     return socket.socket.__module__.startswith(("gevent", "eventlet"))
+
+
+def new_lock() -> threading.Lock:
+    return threading.Lock() if has_green_threads() else _Lock()
+
+
+class Signal:
+    """Wakes one thread, now or at its next wait. It costs a fraction of what an `Event` or a `Future` does."""
+
+    def __init__(self) -> None:
+        self._lock = new_lock()
+        self._lock.acquire()
+
+    def set(self) -> None:
+        try:
+            self._lock.release()
+        except RuntimeError:  # It is set already.
+            return
+
+    def wait(self, seconds: Optional[float] = None) -> bool:
+        return self._lock.acquire(timeout=-1 if seconds is None else min(seconds, threading.TIMEOUT_MAX))
 
 
 def new_event() -> threading.Event:

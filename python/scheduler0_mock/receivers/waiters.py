@@ -4,30 +4,27 @@ import asyncio
 import threading
 from collections import deque
 from collections.abc import Callable
-from concurrent.futures import CancelledError, Future
+from concurrent.futures import Future
 from contextvars import copy_context
 from functools import partial
 from typing import Any, Optional, TypeVar
 
 from .event_loops import Loop, current_loop
-from .threads import start_thread
+from .handling import Handling
+from .outcomes import Outcome, settle
+from .threads import Signal, start_thread
 
 __tracebackhide__ = True
 Result = TypeVar("Result")
 
 
-def settle(future: "Future[Result]", work: Callable[[], Result]) -> None:
-    """Runs `work` and stores its result or exception in the future, unless the future has been cancelled."""
-    if future.set_running_or_notify_cancel():
-        try:
-            future.set_result(work())
-        except BaseException as error:
-            future.set_exception(error)
-
-
 def on_new_thread(work: Callable[[], Result]) -> "Future[Result]":
     future: Future[Result] = Future()
-    start_thread("call", settle, future, work)
+    def run() -> None:
+        if future.set_running_or_notify_cancel():
+            settle(future, work)
+
+    start_thread("call", run)
     return future
 
 
@@ -61,10 +58,13 @@ class Waiter:
         self._lock = threading.RLock()
         self._is_over = False
         self._reserved = threading.Lock()
-        self._queue: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
-        #: The wait is over when all of these are done.
-        self._awaited: list[Future[Any]] = []
-        self._woken: Future[None] = Future()
+        self._queue: deque[tuple[Outcome[Any], Callable[[], Any]]] = deque()
+        #: The wait is over when the server has responded and these webhooks are released.
+        self._hosted: list[Handling] = []
+        self._has_response = False
+        self._signal = Signal()
+        #: While the waiting thread runs a loop, this future ends that run.
+        self._woken: Optional[Future[None]] = None
 
     # Methods that run on a webhook's thread
 
@@ -73,69 +73,74 @@ class Waiter:
         return self._reserved.acquire(blocking=False)
 
     def call(self, work: Callable[[], Result]) -> Result:
-        future: Future[Result] = Future()
+        outcome: Outcome[Result] = Outcome()
         try:
             with self._lock:
                 if self._is_over:
                     raise WaitEnded
                 if self.loop and not self.is_blocking:
-                    self.loop.call_soon_threadsafe(settle, future, work, context=self.context.copy())
+                    self.loop.call_soon_threadsafe(outcome.settle, work, context=self.context.copy())
                 else:
-                    self._queue.append((future, work))
+                    self._queue.append((outcome, work))
                     self._wake()
-            return future.result()
-        except CancelledError:
-            if future.cancelled():
-                raise WaitEnded from None
-            raise
+            return outcome.result()
         finally:
             self._reserved.release()
 
-    def run_loop(self, loop: Loop, until: "Future[Any]") -> bool:
+    def run_loop(self, loop: Loop, until: Handling) -> bool:
         """Makes the waiting thread run `loop`, or returns False if the wait is already over.
 
-        The wait is extended until `until` is done, because a handler on that loop would otherwise be left suspended.
+        The wait is extended until `until` is released, because a handler on that loop would otherwise stay suspended.
         """
         with self._lock:
             if not self._is_over:
-                self.hosted_loop = loop
-                self._also_wait_for(until)
-                self._wake()
+                self._hosted = [each for each in self._hosted if not each.is_released] + [until]
+                until.on_release.append(self._check_for_end)
+                if self.hosted_loop is not loop:
+                    self.hosted_loop = loop
+                    self._wake()
             return not self._is_over
 
     # Methods that run on the test's thread
 
     def work_until(self, done: "Future[Any]") -> None:
-        self._also_wait_for(done)
+        done.add_done_callback(self._note_response)
         while True:
             with self._lock:
-                self._awaited = [each for each in self._awaited if not each.done()]
                 submitted = self._queue.popleft() if self._queue else None
-                if not (submitted or self._awaited):
+                if not submitted and self._has_response and all(each.is_released for each in self._hosted):
                     return self.end()
-                woken = self._woken = Future()
+                loop = None if submitted or not self.hosted_loop or self.hosted_loop.is_closed() else self.hosted_loop
+                woken = self._woken = Future() if loop else None
             if submitted:
-                settle(*submitted)
-                error = submitted[0].exception()
-                if error and ends_the_test(error):
-                    raise error
-            elif self.hosted_loop and not self.hosted_loop.is_closed():
-                self.hosted_loop.run_until_complete(asyncio.wrap_future(woken, loop=self.hosted_loop))
+                outcome, work = submitted
+                outcome.settle(work)
+                if outcome.error and ends_the_test(outcome.error):
+                    raise outcome.error
+            elif loop and woken:
+                loop.run_until_complete(asyncio.wrap_future(woken, loop=loop))
             else:
-                woken.result()
+                self._signal.wait()
 
     def end(self) -> None:
         with self._lock:
             self._is_over = True
             while self._queue:
-                self._queue.pop()[0].cancel()
+                self._queue.pop()[0].set_exception(WaitEnded())
 
-    def _also_wait_for(self, future: "Future[Any]") -> None:
-        with self._lock:
-            self._awaited.append(future)
-        future.add_done_callback(lambda _: self._wake())
+    # Methods that run on any thread
+
+    def _note_response(self, _: object) -> None:
+        self._has_response = True
+        self._wake()
+
+    def _check_for_end(self) -> None:
+        if self._has_response:
+            self._wake()
 
     def _wake(self) -> None:
         with self._lock:
-            if not self._woken.done():
+            if not self._woken:
+                self._signal.set()
+            elif not self._woken.done():
                 self._woken.set_result(None)
