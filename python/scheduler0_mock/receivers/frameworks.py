@@ -15,7 +15,7 @@ _EARLIER_TASKS: ContextVar[dict[Any, set[Any]]] = ContextVar("scheduler0_mock_ea
 
 def _instances(layers: list[Any], module: str, name: str) -> list[Any]:
     kind = getattr(sys.modules.get(module), name, ())
-    return [each for each in layers if issubclass(type(each), kind)]
+    return [each for each in layers if issubclass(type(each), kind)] if kind else []
 
 
 def as_test_client_calls(application: Any) -> Any:
@@ -49,8 +49,11 @@ async def _note_quart(application: Any, **details: Any) -> None:
     _EARLIER_TASKS.get({}).setdefault(application, set(application.background_tasks))
 
 
-def watch_exceptions(layers: list[Any]) -> None:
-    """Subscribes to the exceptions that frameworks turn into responses. Calling this twice does no harm."""
+def watch_exceptions(layers: list[Any], watched: set[tuple[str, str]]) -> None:
+    """Subscribes to the exceptions that frameworks turn into responses. Calling this twice does no harm.
+
+    `watched` has the signals that earlier calls have subscribed to, and gets the new ones.
+    """
     for application in _instances(layers, "litestar", "Litestar"):
         if _note_server_error not in application.after_exception:
             application.after_exception.append(_note_server_error)
@@ -61,9 +64,12 @@ def watch_exceptions(layers: list[Any]) -> None:
         ("quart.signals", "got_background_exception", _note_exception_async),
     ]:
         module = sys.modules.get(name)
+        if module is None or (name, signal) in watched:
+            continue
         # Before Flask 2.3, signals need an optional package.
         if hasattr(module, signal) and getattr(module, "signals_available", True):
             getattr(module, signal).connect(receiver)
+            watched.add((name, signal))
 
 
 def _note_exception(sender: object = None, **details: Any) -> None:

@@ -82,11 +82,16 @@ def _split(result: Any) -> tuple[Any, Optional[int]]:
 def _stream_of(body: Any) -> Any:
     if inspect.isgenerator(body) or inspect.isasyncgen(body):
         return body
-    return next((getattr(body, name) for name in _STREAMS if _is_response(body) and hasattr(body, name)), None)
+    if not _is_response(body):
+        return None
+    return next((getattr(body, name) for name in _STREAMS if hasattr(body, name)), None)
 
 
 def _is_a(value: object, package: str, name: str) -> bool:
-    return any((each.__module__.partition(".")[0], each.__name__) == (package, name) for each in type(value).__mro__)
+    for each in type(value).__mro__:
+        if each.__name__ == name and each.__module__.partition(".")[0] == package:
+            return True
+    return False
 
 
 def _is_response(value: object) -> bool:

@@ -47,6 +47,7 @@ class Receiver:
         self._lock = threading.Lock()
         self._pair = threading.Barrier(2)
         self._delegate = threading.local()
+        self._watched_signals: set[tuple[str, str]] = set()
         self._deadlines = Deadlines()
         self._listener = Listener(self._respond)
         self.url = self._listener.url
@@ -132,7 +133,7 @@ class Receiver:
     def handle(self, handling: Handling) -> None:
         """Runs the handler and its background work, and always sets a response. Every webhook passes through here."""
         try:
-            frameworks.watch_exceptions(self.target.layers)
+            frameworks.watch_exceptions(self.target.layers, self._watched_signals)
             self._dispatcher.run(handling)
             if not handling.is_responded:
                 raise RuntimeError(no_response(self.target))
