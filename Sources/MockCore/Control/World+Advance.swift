@@ -89,9 +89,13 @@ extension World {
 
     /// Returns the time of the `count`-th run from now, over all jobs. Simultaneous runs count as one.
     private func instant(ofRun count: Int) throws -> Instant {
-        let jobs = try engine.upcoming(until: WorldClock.end, each: count)
-        let instants = Set(jobs.flatMap(\.instants)).sorted()
-        guard let last = instants.prefix(count).last else {
+        // A forecast reads every job that is due within it, so it is extended only while it has too few runs.
+        let limits = [Span.minutes(1), .hours(1), .days(2), .days(400)].map { engine.clock.latest + $0 }
+        var instants: Set<Instant> = []
+        for limit in limits.filter({ $0 < WorldClock.end }) + [WorldClock.end] where instants.count < count {
+            instants = Set(try engine.upcoming(until: limit, each: count).flatMap(\.instants))
+        }
+        guard let last = instants.sorted().prefix(count).last else {
             throw ControlError(
                 status: 409, error: "no job has a next run",
                 hint:
