@@ -7,7 +7,8 @@ const runs = Number(process.env.RUNS);
 
 await withWorld(async (world) => {
   await world.deliverTo((request, response) => request.resume().on("end", () => response.end()), "/due");
-  await world.call("POST", "jobs", { spec: "@every 1m", executorId: 456, data: "tea" });
+  const job = { spec: "@every 1m", startDate: "2026-01-01T00:01:00Z", executorId: 456, data: "tea" };
+  await world.call("POST", "jobs", job);
   await world.advance(`${Math.ceil(runs / 10)}m`);
   const started = performance.now();
   assert.equal((await world.advance(`${runs}m`)).succeeded, runs);

@@ -22,7 +22,7 @@ func TestReceiver(t *testing.T) {
 	world.DeliverTo(http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) {
 		_, _ = io.Copy(io.Discard, request.Body)
 	}), "/due")
-	world.Call("POST", "jobs", map[string]any{"spec": "@every 1m", "executorId": 456, "data": "tea"}, nil)
+	world.Call("POST", "jobs", map[string]any{"spec": "@every 1m", "startDate": "2026-01-01T00:01:00Z", "executorId": 456, "data": "tea"}, nil)
 	world.Advance(time.Duration(runs/10+1) * time.Minute)
 	started := time.Now()
 	if succeeded := world.Advance(time.Duration(runs) * time.Minute).Succeeded; succeeded != runs {

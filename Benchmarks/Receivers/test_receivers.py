@@ -11,7 +11,7 @@ import pytest
 from scheduler0_mock import World
 
 RUNS = int(os.environ["RUNS"])
-JOB = {"spec": "@every 1m", "executorId": 456, "data": "tea"}
+JOB = {"spec": "@every 1m", "startDate": "2026-01-01T00:01:00Z", "executorId": 456, "data": "tea"}
 
 flask_application, fastapi_application = flask.Flask(__name__), fastapi.FastAPI()
 TARGETS = {"Flask": flask_application, "FastAPI": fastapi_application, "function": len}

@@ -8,7 +8,10 @@ enum SwiftReceiver {
         try await withWorld { world in
             try await world.call("PUT", "settings", ["executionQuota": "unlimited"])
             try await world.deliver { _ in }
-            try await world.call("POST", "jobs", ["spec": "@every 1m", "executorId": 456, "data": "tea"])
+            let job: JSON = [
+                "spec": "@every 1m", "startDate": "2026-01-01T00:01:00Z", "executorId": 456, "data": "tea",
+            ]
+            try await world.call("POST", "jobs", job)
             _ = try await world.advance(by: .minutes(runs / 10 + 1))
             let started = ContinuousClock.now
             let succeeded = try await world.advance(by: .minutes(runs)).succeeded

@@ -181,7 +181,7 @@ def test_describing_a_job_reads_no_other(scheduler0_mock, command):
     command("advance", "1d")
     described = json.loads(command("jobs", "2", "--json"))
     assert (described["job"]["id"], described["executor"]["name"], len(described["lastRuns"])) == (2, "Billing", 1)
-    assert "there is no job 4" in command("jobs", "4", code=2)
+    assert "job 4 does not exist" in command("jobs", "4", code=2)
     assert [each["id"] for each in scheduler0_mock.call("GET", "resources?executor=2")["executors"]["rows"]] == [2]
     timeline = scheduler0_mock.call("GET", "timeline?jobs=1,3&lanesOnly=true")
     assert (timeline["lanes"], timeline["idle"]) == (scheduler0_mock.call("GET", "timeline?jobs=1,3")["lanes"], [])
