@@ -72,7 +72,7 @@ func TestDefaults(t *testing.T) {
 	w := New(t)
 	var settings struct{ APILevel, Profile string }
 	w.Call("GET", "settings", nil, &settings)
-	equal(t, []string{settings.APILevel, settings.Profile}, []string{"1.2", "documented"})
+	equal(t, []string{settings.APILevel, settings.Profile}, []string{"1.2", "realistic"})
 	equal(t, []string{w.APIKey, w.APISecret, w.AccountID}, []string{"api-key", "api-secret", "123"})
 	equal(t, w.Now(), start)
 }

@@ -93,7 +93,7 @@ test("checkDecoded reads a class as its users do", async (t) => {
 test("defaults", async (t) => {
   const world = await newWorld(t);
   const { apiLevel, profile } = await world.call("GET", "settings");
-  assert.deepEqual([apiLevel, profile], ["1.2", "documented"]);
+  assert.deepEqual([apiLevel, profile], ["1.2", "realistic"]);
   assert.deepEqual([world.apiKey, world.apiSecret, world.accountId], ["api-key", "api-secret", "123"]);
   assert.deepEqual(await world.now(), new Date("2026-01-01"));
 });
@@ -198,7 +198,7 @@ test("errors reject", async (t) => {
 test("strict mode", async (t) => {
   t.mock.method(console, "error", () => {});
   const fiveFields = (world) => dailyJob(world, "0 9 * * *");
-  await withWorld(fiveFields);
+  await withWorld(fiveFields, { strict: false });
   await withWorld(fiveFields, { strict: true, acceptDifferences: ["cron-seconds-first"] });
   assert.equal(console.error.mock.callCount(), 0);
   await assert.rejects(withWorld(fiveFields, { strict: true }), /strict mode is on:\ncron-seconds-first/);
@@ -250,7 +250,7 @@ test("waiting for a sink", async (t) => {
 });
 
 test("a logged request has its differences", async (t) => {
-  const world = await newWorld(t);
+  const world = await newWorld(t, { acceptDifferences: ["cron-seconds-first"] });
   await dailyJob(world);
   await dailyJob(world, "0 9 * * *");
   assert.equal((await world.requests({ limit: 1 }))[0].differences[0].name, "cron-seconds-first");

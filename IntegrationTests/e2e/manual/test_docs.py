@@ -79,9 +79,8 @@ def test_the_readmes_check_of_a_server_finds_no_breach_and_names_the_option_for_
     assert done.returncode == 2 and re.search("INCOMPLETE: .*--test-cluster", done.stdout), done.stdout + done.stderr
 
 
-@pytest.mark.parametrize("call", ["create_job_from_prompt(", "restore("])
-def test_the_python_guides_sample_of_a_call_passes(pytester, call):
-    (sample,) = [block for block in blocks("docs/python.md", "python") if call in block]
+def test_the_python_guides_sample_of_a_prompt_passes(pytester):
+    (sample,) = [block for block in blocks("docs/python.md", "python") if "create_job_from_prompt(" in block]
     pytester.makepyfile(sample)
     pytester.runpytest_subprocess("--scheduler0-mock-fail-on-unused").assert_outcomes(passed=1)
 

@@ -85,7 +85,7 @@ def example(tmp_path):
     return tmp_path
 
 
-def test_the_packages_own_tests_pass(program):
+def test_the_packages_own_tests_pass(no_options, program):
     output = succeed(ROOT / "go", "go", "test", "-count=1", "-v", SCHEDULER0_MOCK_BINARY=str(program))
     assert "--- PASS: TestStrictMode" in output
 

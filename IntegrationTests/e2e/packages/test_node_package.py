@@ -83,7 +83,7 @@ def tools():
     return succeed(ROOT, "node/test/debian-tools").splitlines()[-1]
 
 
-def test_the_packages_own_tests_pass(program):
+def test_the_packages_own_tests_pass(no_options, program):
     output = succeed(ROOT / "node", "node", "--test", "--test-reporter=tap", SCHEDULER0_MOCK_BINARY=str(program))
     assert re.search(r"# pass [1-9]\d\n# fail 0", output)
 

@@ -10,7 +10,5 @@ if TYPE_CHECKING:
 #: The title of a failure report's section is this prefix followed by the world's URL.
 TITLE = "scheduler0-mock: "
 
-#: The test that is running, in the configuration's stash.
-RUNNING = pytest.StashKey[pytest.Item]()
 #: The worlds of the test that is running.
 WORLDS = pytest.StashKey["WorldsOfTest"]()

@@ -7,8 +7,7 @@ import pytest
 from .. import observers
 from ..files import real_files
 from . import run_report
-from .keys import RUNNING
-from .options import has_gate, is_judged
+from .options import RUNNING, has_gate, is_judged
 
 
 class _FirstServer:

@@ -20,8 +20,7 @@ from ..files import real_files
 from ..receivers.threads import start_thread
 from ..server import FAULTS_VARIABLE, Server, is_ours
 from . import run_report
-from .keys import RUNNING
-from .options import EXEC, IS_RERUN, checked_api, has_gate, is_judged, is_on, marked, option
+from .options import EXEC, IS_RERUN, RUNNING, checked_api, has_gate, is_judged, is_on, marked, option
 from .overlap import Overlap
 from .pytest_internals import expects_failure
 from .set_up import options_of_run, strict_options
