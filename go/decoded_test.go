@@ -16,13 +16,13 @@ type project struct {
 func TestCheckDecoded(t *testing.T) {
 	var row project
 	failsWith(t, func(t testing.TB) {
-		w := New(t)
+		w := New(t, Options{Profile: "documented"})
 		w.API("GET", "/projects/123", nil, &row)
 		w.CheckDecoded(row)
 	}, `lost /data/createdBy: the response has "quickstart", the SDK has nothing`)
 	failsWith(t, func(t testing.TB) { New(t).CheckDecoded(nil) }, "nothing to compare")
 
-	w := New(t)
+	w := New(t, Options{Profile: "documented"})
 	w.API("GET", "/projects/123", nil, &row)
 	w.API("GET", "/jobs", nil, nil)
 	w.CheckDecoded([]project(nil))

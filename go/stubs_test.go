@@ -67,7 +67,7 @@ func TestRequestAndDeliveryHaveHeadersAndBodies(t *testing.T) {
 }
 
 func TestTasksMoveByHand(t *testing.T) {
-	w := New(t)
+	w := New(t, Options{NotStrict: true})
 	w.Tasks("after", time.Minute)
 	w.Tasks("manual", 0)
 	for _, end := range []struct {

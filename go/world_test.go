@@ -190,6 +190,8 @@ func TestStrictMode(t *testing.T) {
 		return func(t testing.TB) { dailyJob(New(t, options), "0 9 * * *") }
 	}
 	failsWith(t, fiveFields(Options{Strict: true}), "strict mode is on:\ncron-seconds-first", "Write six fields")
+	failsWith(t, fiveFields(Options{}), "does not show that the code works in production")
+	t.Setenv("SCHEDULER0_MOCK_STRICT", "0")
 	plain := record(t, fiveFields(Options{}))
 	equal(t, []bool{plain.failed, strings.Contains(plain.output, "warning: cron-seconds-first")}, []bool{false, true})
 	equal(t, record(t, fiveFields(Options{Strict: true, AcceptDifferences: []string{"cron-seconds-first"}})).output, "")
@@ -239,7 +241,7 @@ func TestWaitingForASink(t *testing.T) {
 }
 
 func TestDifferencesOfALoggedRequest(t *testing.T) {
-	w := New(t)
+	w := New(t, Options{AcceptDifferences: []string{"cron-seconds-first"}})
 	dailyJob(w, "0 0 9 * * *")
 	dailyJob(w, "0 9 * * *")
 	requests := w.Requests()
@@ -257,7 +259,7 @@ func TestASeedMayBeLargerThanOtherBodies(t *testing.T) {
 }
 
 func TestResetReturnsToTheOptionsAndKeepsTheHandler(t *testing.T) {
-	w := New(t, Options{Now: start.Add(day), APILevel: "1.0"})
+	w := New(t, Options{Now: start.Add(day), APILevel: "1.0", AcceptDifferences: []string{"missing-handler"}})
 	w.DeliverTo(http.NotFoundHandler(), "/hook")
 	for round := 0; round < 2; round++ {
 		var settings struct{ APILevel string }

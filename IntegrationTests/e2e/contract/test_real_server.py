@@ -184,7 +184,7 @@ def test_exhausted_ai_credit_skips_its_checks(cluster, status, message):
         headers = {"X-RateLimit-Limit": "1000", "X-RateLimit-Remaining": "0", "X-RateLimit-Reset": "1"}
         return envelope(status, message, headers) if is_hit else response
 
-    report, _ = green_run(respond, *OPERATOR, "--only", "prompt,schedule")
+    report, _ = green_run(respond, *OPERATOR, "--only", "prompt,schedule,batches")
     assert json.dumps(report["checks"]).count("is exhausted") > 10
 
 

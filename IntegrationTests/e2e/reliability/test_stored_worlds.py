@@ -71,6 +71,15 @@ def test_what_the_user_made_outlasts_a_restart(database, end):
         assert_filled(server)
 
 
+def test_the_series_before_a_reset_can_be_undone_after_a_restart(database):
+    with Server(database=database, now=NOW) as server:
+        server.world().call("POST", "clock/advance?undoable=true", {"by": "2d"})
+        server.world().call("POST", "seed/reload")
+    with Server(database=database) as server:
+        server.world().call("POST", "clock/undo", {})
+        assert server.world().call("POST", "clock/undo", {"all": True})["clock"]["now"] == NOW
+
+
 @pytest.mark.parametrize("folder", sorted((ROOT / "Fixtures/stored-worlds").iterdir()), ids=lambda path: path.name)
 def test_each_stored_format_opens_whole(database, folder):
     for file in folder.iterdir():

@@ -46,9 +46,10 @@ struct ClockHistory: Equatable {
         return lastNumber
     }
 
-    /// The numbers of the current series' first move and of the last reset. Their copies outlast the others.
+    /// The numbers of the latest series' first move and of the last reset. Their copies outlast the others.
     var lastingNumbers: Set<Int> {
-        Set([moves.last(where: \.beginsSeries), moves.last(where: \.isReset)].compactMap { $0?.number })
+        let first = moves.last { $0.beginsSeries && !$0.isReset }
+        return Set([first, moves.last(where: \.isReset)].compactMap { $0?.number })
     }
 
     var notesWrites: Bool { !moves.isEmpty || !undos.isEmpty }

@@ -9,7 +9,7 @@ struct AdvanceCommand: ParsableCommand {
         usage: "scheduler0-mock advance (<duration> | --next | --to <date>) [options]",
         discussion: "A running clock is frozen first. Ctrl-C stops the advance at the time it has reached.")
 
-    @Argument(help: "How far to advance, such as 90s, 1h30m, 7d or 1mo. Months follow the calendar in UTC.")
+    @Argument(help: "How far to advance, such as 90s, 1h30m, 7d, 1mo or 1y. Months follow the calendar in UTC.")
     var duration: String?
 
     @Flag(help: "Advance to the next run of any job.")
@@ -72,10 +72,11 @@ struct AdvanceCommand: ParsableCommand {
 
     /// Months have no fixed length, so the server gets them separately.
     private static func target(after duration: String) -> JSONObject {
-        guard let match = duration.wholeMatch(of: /([0-9]{1,9})mo([0-9].*)?/), let months = Int64(match.1) else {
+        guard let match = duration.wholeMatch(of: /([0-9]{1,9})(mo|months?|y)([0-9].*)?/), let count = Int64(match.1)
+        else {
             return ["by": .string(duration)]
         }
-        return ["months": .int(months), "by": .string(String(match.2 ?? "0s"))]
+        return ["months": .int(match.2 == "y" ? 12 * count : count), "by": .string(String(match.3 ?? "0s"))]
     }
 
     /// On a terminal, many jobs with the same reason share a line.
