@@ -1,5 +1,6 @@
 // A world whose runner offers no hook is judged when the process ends.
 "use strict";
+const { AsyncResource } = require("node:async_hooks");
 const process = require("node:process");
 
 /** @typedef {import("./ending.js").Ending} Ending */
@@ -45,8 +46,22 @@ function failProcess(error) {
   process.off("exit", setExitCode).on("exit", setExitCode);
 }
 
+const addFailedTest = AsyncResource.bind((/** @type {Error} */ error) =>
+  require("node:test").test("the world of a suite closes", () => Promise.reject(error))
+);
+
+/**
+ * Node 22 reports an error in a suite's `after`, and exits 0 all the same. Its `--test` also ignores the exit code of
+ * such a file, and counts only failed tests.
+ * @param {Error} error
+ */
+function failSuite(error) {
+  setExitCode();
+  if (process.env.NODE_TEST_CONTEXT && process.versions.node.startsWith("22.")) addFailedTest(error);
+}
+
 function setExitCode() {
   process.exitCode ||= 1;
 }
 
-module.exports = { closeAtExit, closeIfOpen, failProcess, judgeAtExit, setExitCode };
+module.exports = { closeAtExit, closeIfOpen, failProcess, failSuite, judgeAtExit };

@@ -3,7 +3,7 @@
 const process = require("node:process");
 const { begin } = require("./begin.js");
 const { Ending } = require("./ending.js");
-const { closeAtExit, judgeAtExit, setExitCode } = require("./exit.js");
+const { closeAtExit, failSuite, judgeAtExit } = require("./exit.js");
 const { canReadRunner, followRunner, runningTest, testFiles } = require("./jest-and-mocha.js");
 const { describePlace } = require("./names.js");
 const { closeWithTest, describeContext, isContext, isRoot, judgeWithTest, watchTest } = require("./node-test.js");
@@ -60,8 +60,7 @@ async function open(context, { name, ...options } = {}) {
   const ending = new Ending(world, handlers, hasChecks);
   world.close = ({ failed } = {}) =>
     ending.close(failed).catch((error) => {
-      // Node 22 reports an error in a suite's `after`, and exits 0 all the same.
-      if (isOfSuite()) setExitCode();
+      if (isOfSuite()) failSuite(error);
       throw error;
     });
   function isOfSuite() {

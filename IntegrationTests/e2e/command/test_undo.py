@@ -242,7 +242,7 @@ def test_a_long_advance_shows_its_early_failures(start, app):
     assert re.search(r"^1 +tea +100 +success$", table, re.M) and re.search(r"^2 +once +1 +1 failed .*500", table, re.M)
     assert "2026-05-13T00:00:00Z" in run("advance 1mo2d")
     assert "2026-06-13T00:00:00Z" in run("advance 1month")
-    assert "2027-06-13T00:00:00Z" in run("advance 1y --dry-run")
+    assert "2027-06-13T00:00:00Z" in run("advance 1y")
 
 
 def test_reads_runs_and_resent_webhooks_need_no_force(start):

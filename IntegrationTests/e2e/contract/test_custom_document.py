@@ -54,7 +54,7 @@ def contract(tmp_path):
                     row["extra"] = extra(writes, {**row, "isListed": collection in data})
             return envelope(response.status, data)
 
-        with mock(no_admin=True, profile=profile) as url, gateway(respond) as front:
+        with mock(no_admin=True, profile=profile or "documented") as url, gateway(respond) as front:
             options = ["--only", only, "--openapi", tmp_path / "own.json", "--fail-fast"]
             options += ["--profile", profile] if profile else []
             return run("contract", "--base-url", front.url, *OPERATOR, *options)

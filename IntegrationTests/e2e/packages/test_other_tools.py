@@ -56,9 +56,11 @@ def node_project(tmp_path, no_options):
 
 
 @pytest.mark.extra
-def test_a_suites_failed_close_fails_node_22(node_project):
+@pytest.mark.parametrize("options", [["--test"], []])
+@pytest.mark.parametrize("version", [22, 24])
+def test_a_suites_failed_close_fails_the_run(node_project, version, options):
     (node_project / "suite.js").write_text(SUITE)
-    code, output = run(node_project, newer_tool("nodejs=22", "node"), "--test", "suite.js")
+    code, output = run(node_project, newer_tool(f"nodejs={version}", "node"), *options, "suite.js")
     assert code == 1 and "unknown-route" in output, output
 
 
@@ -122,16 +124,16 @@ def test_a_database_with_other_pages_can_be_reset(tmp_path):
         assert server.world().jobs() == []
 
 
-def test_export_backs_off_and_asks_for_smaller_pages(scheduler0_mock, cli):
-    create_jobs(scheduler0_mock, 100)
+def test_export_backs_off_and_asks_for_smaller_pages(cli):
     refusals = [envelope(429, "slow down", {"Retry-After": "0"})]
 
     def respond(request):
         if "jobs?limit=100" in request.target:
             return envelope(200, "x" * (64 << 20))
-        return refusals.pop() if refusals else request.send(scheduler0_mock.url)
+        return refusals.pop() if refusals else request.send(server.url)
 
-    with gateway(respond) as front:
+    with Server() as server, gateway(respond) as front:
+        create_jobs(server.world(), 100, start="2099-01-01T00:00:00Z")
         result = cli(
             "export", "--base-url", front.url, "--api-key=api-key", "--api-secret=api-secret", "--account-id=123")
-    assert len(json.loads(result.stdout)["jobs"]) == 100 and "retrying in 0.5 s" in result.stderr
+    assert len(json.loads(result.stdout)["jobs"]) == 100 and "retrying in 0.5 s" in result.stderr, result.stderr
