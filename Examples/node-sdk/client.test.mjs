@@ -119,7 +119,8 @@ test("a date is sent with its offset", async (t) => {
 });
 
 test("another account applies to one call", async (t) => {
-  const { client } = await setUp(t);
+  const credentials = [{ apiKey: "api-key", scopes: ["read"] }];
+  const { client } = await setUp(t, { seed: { extends: "quickstart", credentials } });
   await assert.rejects(client.getJob(1, { accountId: "456" }), { status: 401 });
   assert.deepEqual(await client.listJobs(), []);
 });

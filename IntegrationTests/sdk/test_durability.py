@@ -130,9 +130,9 @@ def test_the_data_file_is_plain_tables_for_its_owner_alone(database):
     assert modes == {0o600}
 
 
-def test_only_the_default_world_is_in_the_file(database):
+def test_a_named_world_is_stored_apart_from_the_default_one(database):
     with Server(database=database) as server:
-        World(server, "elsewhere").new_project("Fleeting")
+        made = World(server, "elsewhere").new_project("Lasting")["id"]
     with Server(database=database) as server:
         assert ids(World(server).api.list_projects()["data"]["projects"]) == [PROJECT]
-        assert ids(World(server, "elsewhere").api.list_projects()["data"]["projects"]) == [PROJECT]
+        assert sorted(ids(World(server, "elsewhere").api.list_projects()["data"]["projects"])) == [PROJECT, made]

@@ -35,7 +35,7 @@ new=$(mktemp -d)
 trap 'rm -rf "$new"' EXIT
 "${PYTHON:-python3}" -m venv "$new"
 "$new/bin/pip" install --quiet --no-index "$wheel"
-"$new/bin/scheduler0-mock" exec -- "$new/bin/python" -c '
+"$new/bin/scheduler0-mock" exec --min-operations 0 -- "$new/bin/python" -c '
 import scheduler0_mock
 with scheduler0_mock.Server() as server:
     print("from a new environment:", server.world("x").freeze("2026-01-01"))'

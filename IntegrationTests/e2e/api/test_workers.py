@@ -230,7 +230,7 @@ def test_the_failure_report_names_the_option(scheduler0_mock):
 
 
 @pytest.mark.parametrize("option", ["strict", "profile=server", "sweep"])
-def test_the_worker_of_the_manual(pytester, option):
+def test_the_worker_of_the_manual(no_options, pytester, option):
     worker, test = samples("python", "docs/local-executors.md")
     pytester.makepyfile(worker=worker, test_worker=test)
     assert pytester.runpytest_subprocess(f"--scheduler0-mock-{option}").ret == 0

@@ -55,7 +55,7 @@ def add_jobs(world, url="https://app.invalid/hooks/remind?v=2", count=1, **field
             for n in range(start, min(count, start + 50))])
 
 
-def test_the_guides_commands_work(scheduler0_mock, app, tmp_path):
+def test_the_guides_commands_work(no_options, scheduler0_mock, app, tmp_path):
     add_jobs(scheduler0_mock)
     export, serve, commands = blocks("sh")
     shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "KEY": "api-key", "SECRET": "api-secret"}}

@@ -79,7 +79,7 @@ def module(tmp_path):
 
 
 @pytest.fixture
-def example(tmp_path):
+def example(no_options, tmp_path):
     shutil.copytree(ROOT / "Examples/go-reports", tmp_path, dirs_exist_ok=True)
     succeed(tmp_path, "go", "mod", "edit", f"-replace=scheduler0mock={ROOT}/go")
     return tmp_path
@@ -118,7 +118,7 @@ def test_a_server_that_cannot_start_is_reported(module, program, message):
     assert (code, output.count(message)) == (1, 3), output
 
 
-def test_the_manuals_sample_passes(module):
+def test_the_manuals_sample_passes(no_options, module):
     whole_file, shared_world = samples("go")
     (module / "app_test.go").write_text(whole_file)
     (module / "shared_test.go").write_text('package app\nimport ("os"; "testing"; "scheduler0mock")\n' + shared_world)

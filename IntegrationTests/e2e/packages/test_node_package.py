@@ -73,7 +73,7 @@ def project(installed, tmp_path):
 
 
 @pytest.fixture
-def example(project):
+def example(no_options, project):
     ignore = shutil.ignore_patterns("node_modules")
     return shutil.copytree(ROOT / "Examples/node-digests", project, dirs_exist_ok=True, ignore=ignore)
 
@@ -92,7 +92,7 @@ def test_the_package_has_the_servers_version(cli):
     assert json.loads((ROOT / "node/package.json").read_text())["version"] in cli("--version").stdout
 
 
-def test_the_manuals_sample_passes_with_the_package_from_a_folder(tmp_path):
+def test_the_manuals_sample_passes_with_the_package_from_a_folder(no_options, tmp_path):
     (tmp_path / "package.json").write_text("{}")
     (install,) = [sample for sample in samples("sh") if "npm install" in sample]
     succeed(tmp_path, "sh", "-ec", install.replace("../scheduler0-mock", str(ROOT)))
@@ -100,7 +100,7 @@ def test_the_manuals_sample_passes_with_the_package_from_a_folder(tmp_path):
     assert "# pass 1" in succeed(tmp_path, "node", "--test", "--test-reporter=tap")
 
 
-def test_the_manuals_suite_passes(project):
+def test_the_manuals_suite_passes(no_options, project):
     hooks = 'import { after, before, beforeEach, it } from "node:test";'
     (project / "a.test.js").write_text(IMPORTS + hooks + samples("js")[2])
     assert "# pass 1" in succeed(project, "node", "--test", "--test-reporter=tap")

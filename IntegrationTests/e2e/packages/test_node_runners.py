@@ -117,7 +117,7 @@ def test_the_types_fit_both_kinds_of_module(project):
     succeed(project, "node", TOOLS / "bin/tsc", *options, *files)
 
 
-def test_the_manuals_sample_passes_under_ts_jest(project):
+def test_the_manuals_sample_passes_under_ts_jest(no_options, project):
     (sample,) = [each for each in samples("js") if "expect(" in each]
     (project / "manual.test.ts").write_text(sample + """
 declare const test: Function, expect: Function;

@@ -27,7 +27,7 @@ def reported(output):
 
 
 @pytest.mark.parametrize("profile", ["documented", "server"])
-def test_the_manuals_samples_pass(tests, tmp_path, profile):
+def test_the_manuals_samples_pass(no_options, tests, tmp_path, profile):
     variables = {"SCHEDULER0_MOCK_PROFILE": profile, "SCHEDULER0_MOCK_STRICT": "1"}
     assert "with 2 tests" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", r"Sample\d", **variables)
     assert "Executed 1 test" in succeed(tmp_path, tests, "AppTests.ReportTests", **variables)
@@ -114,7 +114,7 @@ def test_a_variant_fails_a_declared_call_without_a_sweep(tests, tmp_path):
     assert "with 1 test" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", "declaredCallUnderVariant")
 
 
-def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(tmp_path):
+def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(no_options, tmp_path):
     example = tmp_path / "example"
     shutil.copytree(ROOT / "Examples/swift-invoices", example, ignore=shutil.ignore_patterns(".*"))
     sources = list(example.glob("*/*/*.swift"))

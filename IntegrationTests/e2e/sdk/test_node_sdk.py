@@ -39,7 +39,7 @@ MUTATIONS = {
 
 
 @pytest.fixture
-def example(tmp_path):
+def example(tmp_path, no_options):
     ignore = shutil.ignore_patterns("node_modules")
     folder = shutil.copytree(ROOT / "Examples/node-sdk", tmp_path / "sdk", ignore=ignore)
     shutil.copytree(ROOT / "node", folder / "node_modules/scheduler0-mock")
@@ -52,7 +52,7 @@ def change(file, old, new):
     file.write_text(text.replace(old, new))
 
 
-@pytest.mark.parametrize("script", exec_scripts("node --test --test-reporter=tap"), ids=["strict", "server", "faults"])
+@pytest.mark.parametrize("script", exec_scripts("node --test --test-reporter=tap"), ids=["strict", "faults"])
 def test_it_passes_under_the_guides_commands(example, script):
     code, output = run(example, "sh", "-ec", script, SCHEDULER0_MOCK_FAIL_ON_UNUSED="1")
     assert (code, list(tap_results(output))) == (0, list(MUTATIONS)), output

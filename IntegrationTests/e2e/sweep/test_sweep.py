@@ -19,7 +19,7 @@ def applications(tmp_path):
 
 
 @pytest.fixture
-def example(tmp_path):
+def example(no_options, tmp_path):
     return shutil.copytree(ROOT / "Examples/python-reminders", tmp_path / "example")
 
 

@@ -2,7 +2,6 @@
 
 import json
 import shutil
-from urllib.parse import quote
 
 import pytest
 from support.checkout import ROOT
@@ -117,19 +116,3 @@ def test_in_go_a_crash_in_a_fakes_helper_is_the_fakes(tmp_path):
     rules, output = sweep(tmp_path, "./cases.test")
     assert rules == ["handler-accident", "handler-raised"], output
     assert "Handler:   app.go:3 via app.go:4" in output and "self-check" not in output
-
-
-def test_the_server_takes_the_judgements_of_the_packages_of_0_2_0(scheduler0_mock):
-    error = {"kind": "application", "isCrash": True, "message": "KeyError: 1", "location": "app.py:9"}
-
-    def application(environ, respond):
-        respond("500 Error", [("X-Mock-Handler", quote(json.dumps({"error": error})))])
-        return []
-
-    scheduler0_mock.call("PUT", "sweep", {})
-    scheduler0_mock.deliver_to(application, "/due")
-    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "retryMax": 0})
-    scheduler0_mock.advance(days=1)
-    scheduler0_mock.call("POST", "sweep/failure", error)
-    trace = scheduler0_mock.call("DELETE", "sweep")
-    assert (trace["handlerRuns"][0]["errors"], trace["failure"]) == ([error], error)

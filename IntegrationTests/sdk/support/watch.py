@@ -39,7 +39,8 @@ def _recorded(name, method):
         try:
             result = method(*arguments, **keywords)
         except requests.HTTPError as error:
-            calls[name].refusals[error.response.status_code] += 1
+            if "X-Mock-Quirks" not in error.response.headers:
+                calls[name].refusals[error.response.status_code] += 1
             raise
         finally:
             _inside = False
