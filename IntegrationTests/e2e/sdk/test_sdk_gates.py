@@ -133,7 +133,7 @@ def test_the_guide_runs_as_written(no_options, tmp_path):
     assert code == 1
     for line in "".join(samples("text", page)).splitlines():
         assert line.strip(" …") in output, output
-    (tmp_path / "tinysdk.py").write_text(client.replace("updatedBy", "modifiedBy"))
+    (tmp_path / "tinysdk.py").write_text(client.replace("summary", "description"))
     (tmp_path / "pytest.ini").write_text(samples("ini", page)[0])
     for command in pytest_commands():
         code, output = run(tmp_path, "env", *shlex.split(command))

@@ -158,7 +158,6 @@ def test_own_server(end):
 
 @pytest.mark.parametrize("arguments", [
     ["test_own.py"], [], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"],
-], []), ([], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"]),
 ], ids=["alone", "beside the fixture", "with a list"])
 def test_the_host_of_a_tests_own_server_is_named_once(no_options, project, arguments):
     project.makepyfile(test_own=OWN_SERVER, shared=TEST)
