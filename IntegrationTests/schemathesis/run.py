@@ -48,7 +48,9 @@ def control_document(folder):
 
 def main(folder):
     (folder / "backups").mkdir()
-    server = Server(backup_dir=folder / "backups", now="2026-01-01T00:00:00Z", clock="frozen", deliveries="simulated")
+    # The default profile returns some of the real server's 500s.
+    server = Server(
+        backup_dir=folder / "backups", now="2026-01-01T00:00:00Z", deliveries="simulated", profile="documented")
     with server:
         # After any of these three, the node would reject every write.
         excluded = ["resetRaft", "removeSelf", "transferLeadership"]

@@ -52,6 +52,9 @@ def run_pytest(folder, *arguments, plugins=(), paths=(), **variables):
     program = Path(os.environ.get("SCHEDULER0_MOCK_BINARY", ROOT / ".build/debug/scheduler0-mock")).resolve()
     environment = {
         **os.environ,
+        # These applications were written from the documentation, and the sweep is to find what that costs them.
+        "SCHEDULER0_MOCK_PROFILE": "documented",
+        "SCHEDULER0_MOCK_STRICT": "0",
         "COLUMNS": "1000",
         "PYTHONPATH": os.pathsep.join(map(str, [ROOT / "python", *paths])),
         "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",

@@ -9,6 +9,9 @@ import pytest
 
 pytest_plugins = ["pytester"]
 PROGRAM = pathlib.Path(sys.prefix, "bin", "scheduler0-mock")
+#: Most tests are of the documented behaviour, and make mistakes on purpose. The others use the fixture `no_options`.
+DOCUMENTED = {"SCHEDULER0_MOCK_PROFILE": "documented", "SCHEDULER0_MOCK_STRICT": "0"}
+os.environ.update(DOCUMENTED)
 
 
 @pytest.fixture(autouse=True)
@@ -17,9 +20,14 @@ def clean(monkeypatch):
     for name in list(os.environ):
         if name.startswith("SCHEDULER0_") or name == "PYTEST_ADDOPTS":
             monkeypatch.delenv(name)
-    # These tests are of the documented behaviour, and make mistakes on purpose.
-    monkeypatch.setenv("SCHEDULER0_MOCK_PROFILE", "documented")
-    monkeypatch.setenv("SCHEDULER0_MOCK_STRICT", "0")
+    for name, value in DOCUMENTED.items():
+        monkeypatch.setenv(name, value)
+
+
+@pytest.fixture
+def no_options(clean, monkeypatch):
+    for name in DOCUMENTED:
+        monkeypatch.delenv(name)
 
 
 @pytest.fixture(autouse=True)

@@ -5,7 +5,7 @@ import pytest
 EXECUTOR = {"name": "n", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:1", "modifiedBy": "me"}
 
 
-def test_an_executor_that_is_read_again_after_put_is_no_difference(fails):
+def test_an_executor_that_is_read_again_after_put_is_no_difference(no_options, fails):
     text = fails(f"""
 import pytest
 

@@ -83,8 +83,6 @@ EXEC = pytest.StashKey[Dict[str, Any]]()
 RUN_SETTINGS = pytest.StashKey[Dict[str, Any]]()
 #: Set on a test while the sweep reruns it. Such a run is left out of reports and strict mode.
 IS_RERUN = pytest.StashKey[bool]()
-#: The test that is running.
-RUNNING = pytest.StashKey[pytest.Item]()
 
 
 def add_options(parser: pytest.Parser) -> None:

@@ -7,7 +7,7 @@ import pytest
 from .. import observers
 from ..files import real_files
 from . import run_report
-from .options import RUNNING, has_gate, is_judged
+from .options import has_gate, is_judged
 
 
 class _FirstServer:
@@ -32,9 +32,6 @@ def pytest_configure(config: pytest.Config) -> None:
     config.add_cleanup(patch.undo)
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
-    item.config.stash[RUNNING] = item
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, Optional
 
 import pytest
 
@@ -36,6 +36,12 @@ def requested_fixtures(item: Any) -> list[str]:
     names = list(autouse(item.nodeid if "nodeid" in autouse.__code__.co_varnames[:2] else item))  # An ID in pytest 7.
     names += [name for marker in item.iter_markers("usefixtures") for name in marker.args]
     return names + list(getattr(getattr(item, "_fixtureinfo", None), "argnames", ()))
+
+
+def running_test(config: pytest.Config) -> Optional[pytest.Item]:
+    """Returns the test that is being set up or run. A hook for it would slow every run that has no use for the mock."""
+    state = getattr(config.pluginmanager.get_plugin("session"), "_setupstate", None)
+    return next((node for node in getattr(state, "stack", ()) if isinstance(node, pytest.Item)), None)
 
 
 def add_last_finalizer(item: pytest.Item, finalizer: Callable[[], None]) -> None:

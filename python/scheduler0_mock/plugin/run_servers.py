@@ -20,9 +20,9 @@ from ..files import real_files
 from ..receivers.threads import start_thread
 from ..server import FAULTS_VARIABLE, Server, is_ours
 from . import run_report
-from .options import EXEC, IS_RERUN, RUNNING, checked_api, has_gate, is_judged, is_on, marked, option
+from .options import EXEC, IS_RERUN, checked_api, has_gate, is_judged, is_on, marked, option
 from .overlap import Overlap
-from .pytest_internals import expects_failure
+from .pytest_internals import expects_failure, running_test
 from .set_up import options_of_run, strict_options
 from .strict import fail_on
 
@@ -46,8 +46,8 @@ def servers_of(config: pytest.Config) -> "RunServers":
     if _SERVERS not in config.stash:
         config.stash[_SERVERS] = RunServers(config)
         config.pluginmanager.register(config.stash[_SERVERS])
-        if RUNNING in config.stash:
-            config.stash[_SERVERS].pytest_runtest_setup(config.stash[RUNNING])
+        if item := running_test(config):
+            config.stash[_SERVERS].pytest_runtest_setup(item)
     return config.stash[_SERVERS]
 
 

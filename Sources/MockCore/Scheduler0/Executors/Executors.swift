@@ -149,7 +149,7 @@ enum Executors {
         }
         let other = "the real server returns executor 1 instead of \(id)"
         let answered = id != 1 && request.api.isOnElseReport(.executorUpdateAnswersFirst, other) ? 1 : id
-        if id != 1, answered == id { request.api.quirkState.unreadUpdates[id, default: 0] += 1 }
+        if id != 1 { request.api.quirkState.unreadUpdates[id, default: 0] += 1 }
         let result = try StoredExecutor.find(answered, account: request.accountID, in: request.db, evenDeleted: true)
         return .success(result?.members(request.api).json ?? StoredExecutor.zero)
     }
