@@ -43,7 +43,8 @@ class DiskTests(unittest.TestCase):
         self.send("PUT", "/__admin/clock", {"mode": "frozen", "now": "2026-01-01T00:30:00Z"})
         hook = {"name": "h", "type": "webhook_url", "webhookUrl": self.receive(), "webhookMethod": "POST", "createdBy": "t"}
         executor = self.send("POST", "/api/v1/executors", hook, 201)["data"]["id"]
-        job = {"projectId": 123, "timezone": "UTC", "spec": "0 * * * *", "executorId": executor}
+        job = {"projectId": 123, "timezone": "UTC", "spec": "0 0 * * * *", "executorId": executor}
+        job["startDate"] = "2026-01-01T01:00:00Z"
         self.send("POST", "/api/v1/jobs", [job], 202)
 
     def receive(self) -> str:
