@@ -38,7 +38,9 @@ struct BackupFolder {
         guard lstat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG, status.st_size > 0 else { return }
         var number = 1
         while lstat("\(path).\(number)", &status) == 0 { number += 1 }
-        guard rename(path, "\(path).\(number)") == 0 else { throw Failure(code: errno, action: "keep the earlier file") }
+        guard rename(path, "\(path).\(number)") == 0 else {
+            throw Failure(code: errno, action: "keep the earlier file")
+        }
     }
 
     /// Creates the folder and an empty file if they are missing. It makes the system calls directly, because the errors
