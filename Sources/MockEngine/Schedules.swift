@@ -83,6 +83,14 @@ package struct Schedules {
         moved()
     }
 
+    /// Jobs whose run has begun, and optionally those that are due by `limit`.
+    package func begun(orDueBy limit: Instant? = nil) throws -> [Int64] {
+        try db.all(
+            "SELECT job_id FROM schedules WHERE source = ? AND (due_at <= ? OR NOT (\(Self.notBegun)))",
+            [source, limit?.milliseconds ?? Int64.min]
+        ) { $0[0] as Int64 }
+    }
+
     /// Jobs whose next run is planned and has not begun, optionally only those due before `limit`.
     package func waiting(before limit: Instant? = nil) throws -> [Int64] {
         try db.all(

@@ -44,6 +44,8 @@ extension SecretFinder {
         }
         guard let name = pair.name, let value = pair.value else { return }
         pair = Pair()
-        _ = takeValue(from: value.end, name, in: value.start < endOfJSON ? .json : text.setting(of: value))
+        // A pair inside an earlier pair's value has been taken with it.
+        guard value.end >= endOfPair else { return }
+        endOfPair = takeValue(from: value.end, name, in: value.start < endOfJSON ? .json : text.setting(of: value))
     }
 }

@@ -25,6 +25,7 @@ struct SecretFinder {
     /// The end of the last path in which tokens were looked for.
     var endOfPath = 0
     var pair = Pair()
+    var endOfPair = 0
     private var isInSecretTable = false
 
     init(_ text: ScannedText, walk: SecretWalk, depth: Int = 0) {

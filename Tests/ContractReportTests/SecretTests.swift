@@ -94,7 +94,9 @@ struct SecretTests {
     @Test(arguments: [
         "\"", "\\\"", "a=", "token:[", "://a:", "Bearer/", "x=%2525", " ", "\"a\" ", "'", "pwd: ", "pwd='a'b",
         "pwd:\n ", "\n", "- ", "[", "pwd='\n", "a='%41", "a:@tcp(", "curl -u '", "pwd=<<A\n", "-----BEGIN ", "x-pwd:",
-        "tokens=1", "'\"",
+        "tokens=1", "'\"", #"{"name":"token","value":"#, #"{"value":[{"name":"token","#, "name: token\nvalue: [",
+        "--token ",
+        "--token [", "--token '", #""--token","#, "eyJa.", "sk_live_", "https://a/",
     ])
     func longRepetitionsAreReadOnce(_ piece: String) {
         let text = String(repeating: piece, count: 20_000)

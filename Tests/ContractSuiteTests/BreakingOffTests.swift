@@ -16,11 +16,13 @@ struct BreakingOffTests {
 
     /// Runs the suite and cancels it after the first check whose name contains `words`.
     private func interrupted(
-        _ server: TestServer, _ scenario: String, at words: String
+        _ server: TestServer, _ scenario: String, at words: String, account: Int64? = 123
     ) async throws -> Report {
         var options = SuiteOptions()
         options.only = [scenario]
-        let suite = try Suite(server.target, options)
+        var target = server.target
+        target.account = account
+        let suite = try Suite(target, options)
         let (signals, signal) = AsyncStream.makeStream(of: Void.self)
         let running = Task {
             // A run that never comes so far must not be waited for.
@@ -35,8 +37,8 @@ struct BreakingOffTests {
     }
 
     @Test func whatWasMadeIsRemoved() async throws {
-        let server = try await TestServer.start()
-        let report = try await interrupted(server, "paging", at: "ordered by")
+        let server = try await TestServer.start { $0.admin = .nobody }
+        let report = try await interrupted(server, "paging", at: "ordered by", account: nil)
         let client = try Scheduler0(baseURL: server.running.baseURL, authentication: login)
         for account in try #require(report.madeAccounts) {
             #expect(try await client.listProjects(account: account).total == 0)

@@ -51,6 +51,7 @@ struct HiddenRouteTests {
         var options = SuiteOptions()
         options.only = only
         options.maximumWait = .seconds(1)
+        options.isTestCluster = true
         let builtIn = try JSON.parse(APIDocument.builtIn.get().bytes).asDocumented
         var source = builtIn
         source.edit("/paths") { all in

@@ -48,7 +48,14 @@ final class SpoilingTransport: Transport {
         let call = call(request)
         if case .relay(let relay) = mutation.kind, mutation.concerns(call.operationID) {
             count.withLock { $0 += 1 }
-            do { return try await relay(request) { try await self.inner.exchange($0, timeout: timeout) } } catch {
+            // The relay's own requests go to the world of the run too.
+            let world = request.headers.filter { $0.name == "X-Mock-Contract-World" }
+            @Sendable func send(_ relayed: TransportRequest) async throws -> TransportResponse {
+                var relayed = relayed
+                relayed.headers += world.filter { !relayed.headers.contains($0) }
+                return try await inner.exchange(relayed, timeout: timeout)
+            }
+            do { return try await relay(request, send) } catch {
                 throw error as? TransportError ?? .unreachable("\(error)")
             }
         }

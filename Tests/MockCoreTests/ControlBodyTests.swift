@@ -79,7 +79,7 @@ import WireJSON
     }
 
     @Test(arguments: [
-        ("GET", "reset"), ("DELETE", "clock"), ("GET", "clock/advance"), ("POST", "state"), ("PUT", "local-executors"),
+        ("GET", "reset"), ("DELETE", "clock"), ("PUT", "clock/advance"), ("POST", "state"), ("PUT", "local-executors"),
         ("DELETE", "jobs/1/schedule"), ("PATCH", "faults"), ("PATCH", "sinks/a"),
     ])
     func aWrongMethodGets405AndAnUnknownPathGets404(_ method: String, _ path: String) throws {

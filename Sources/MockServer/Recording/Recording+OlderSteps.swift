@@ -29,23 +29,25 @@ extension Recording {
 
     /// Some of these webhooks went over HTTP, and were then a step together with their arrival at the sink.
     private mutating func markWebhooksForOwnSinks() {
-        var open: [Int] = []
+        struct Call: Hashable {
+            let sink: Substring?
+            let body: [UInt8]
+        }
+        var (sent, arrived): ([Call: [Int]], [Call: [Int]]) = ([:], [:])
         for (index, step) in steps.enumerated() {
             switch step.action {
-            case .webhook(_, let url, _) where URLParts(url).isSinkPath:
+            case .webhook(_, let url, let body) where URLParts(url).isSinkPath:
                 steps[index].needsRunningClock = URLParts(url).worldName == world
-                open.append(index)
+                sent[Call(sink: URLParts(url).sinkName, body: body), default: []].append(index)
             case .request(.sink, let request):
-                open.removeAll { steps[$0].response?.order ?? .max < step.order }
-                let sink = URLParts(requestTarget: request.path).sinkName
-                let sender = open.firstIndex {
-                    guard case .webhook(_, let url, let body) = steps[$0].action else { return false }
-                    return body == request.body && URLParts(url).sinkName == sink
-                }
-                guard let sender else { continue }
-                for marked in [open.remove(at: sender), index] { steps[marked].needsRunningClock = true }
+                let call = Call(sink: URLParts(requestTarget: request.path).sinkName, body: request.body)
+                arrived[call, default: []].append(index)
             default: break
             }
+        }
+        for (call, arrivals) in arrived {
+            guard let senders = sent[call] else { continue }
+            for index in senders + arrivals { steps[index].needsRunningClock = true }
         }
     }
 

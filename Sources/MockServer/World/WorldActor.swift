@@ -301,10 +301,7 @@ actor WorldActor {
         if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }
     }
 
-    /// Passes the internal errors that the world has collected to the observers.
-    func logFailures() {
-        for error in world.takeFailures() { for each in hooks.observers { each.didFailInternally(error) } }
-    }
+    func logFailures() { hooks.observers.takeFailures(of: world) }
 
     /// Lets waiting requests try again, after a change outside the world.
     func wakeWaitingRequests() { polls.worldChanged() }

@@ -86,6 +86,11 @@ struct CompletedDelivery: Sendable {
 }
 
 extension [any WorldObserver] {
+    /// Passes on the internal errors that the world has collected.
+    func takeFailures(of world: World) {
+        for error in world.takeFailures() { for each in self { each.didFailInternally(error) } }
+    }
+
     /// Passes on what the world has collected for its user since the last call.
     func takeNotices(of world: World) {
         let differences = world.takeDifferences()

@@ -3,7 +3,6 @@ import WireJSON
 
 /// Handles `GET /__admin/clock/advance`. Its cost depends on the jobs that ran, and not on the others.
 struct AdvancedJobs {
-    private static let hasBegun = "NOT (\(Schedules.notBegun))"
 
     /// The number of runs that had begun before the advance.
     private let continued: Int
@@ -14,8 +13,8 @@ struct AdvancedJobs {
     init(of world: World, until target: Instant) throws {
         let jobs = try world.engine.store.access { db in
             try world.apis.flatMap { api in
-                let query = "SELECT job_id FROM schedules WHERE source = ? AND (due_at <= ? OR \(Self.hasBegun))"
-                return try api.summaries(of: db.all(query, [api.jobSource, target]) { $0[0] }, db)
+                let schedules = Schedules(engine: world.engine, db: db, source: api.jobSource)
+                return try api.summaries(of: schedules.begun(orDueBy: target), db)
             }
         }
         continued = jobs.count { $0.schedule?.hasBegun == true }
@@ -26,8 +25,7 @@ struct AdvancedJobs {
     func json(_ tally: RunTally, in world: World) throws -> JSON {
         let existing = try world.engine.store.access { db in
             try world.apis.flatMap { api in
-                let query = "SELECT job_id FROM schedules WHERE source = ? AND \(Self.hasBegun)"
-                let unfinished: [Int64] = try db.all(query, [api.jobSource]) { $0[0] }
+                let unfinished = try Schedules(engine: world.engine, db: db, source: api.jobSource).begun()
                 let finished = tally.jobs.keys.filter { $0.source == api.jobSource }.map(\.number)
                 return try api.summaries(of: Set(unfinished + finished).sorted(), db)
             }
