@@ -48,14 +48,11 @@ final class SpoilingTransport: Transport {
         let call = call(request)
         if case .relay(let relay) = mutation.kind, mutation.concerns(call.operationID) {
             count.withLock { $0 += 1 }
-            // The relay's own requests go to the world of the run too.
-            let world = request.headers.filter { $0.name == "X-Mock-Contract-World" }
-            @Sendable func send(_ relayed: TransportRequest) async throws -> TransportResponse {
-                var relayed = relayed
-                relayed.headers += world.filter { !relayed.headers.contains($0) }
-                return try await inner.exchange(relayed, timeout: timeout)
-            }
-            do { return try await relay(request, send) } catch {
+            do {
+                return try await relay(request) {
+                    try await self.inner.exchange($0.inWorld(of: request), timeout: timeout)
+                }
+            } catch {
                 throw error as? TransportError ?? .unreachable("\(error)")
             }
         }
@@ -115,11 +112,23 @@ final class SpoilingTransport: Transport {
             changed = old
         case .also(let status, let other):
             guard response.status == status, let request = other(call.request) else { return response }
-            _ = try await inner.exchange(request, timeout: timeout)
+            _ = try await inner.exchange(request.inWorld(of: call.request), timeout: timeout)
             count.withLock { $0 += 1 }
             return response
         }
         if changed != response { count.withLock { $0 += 1 } }
         return changed
+    }
+}
+
+extension TransportRequest {
+    /// A mutation's own request goes to the temporary world of the suite's run too.
+    fileprivate func inWorld(of other: TransportRequest) -> TransportRequest {
+        guard let world = other.headers.first(where: { $0.name == "X-Mock-Contract-World" }), !headers.contains(world)
+        else { return self }
+        var moved = self
+        moved.headers.append(world)
+        moved.url = url.replacing("/__admin/", with: "/worlds/\(world.value)/__admin/")
+        return moved
     }
 }
