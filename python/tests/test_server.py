@@ -70,6 +70,7 @@ def test_time(world):
 
 
 def test_record(world):
+    world.settings(profile="documented")
     job = make_job(world, data='{"what": "tea"}')
     world.advance(days=3)
     assert [request.status for request in world.requests(path="/jobs", method="POST")] == [202]
