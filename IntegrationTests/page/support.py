@@ -50,7 +50,7 @@ class Server(World):
 
     def __init__(self, **options):
         # The API level of `serve`, not that of the installed SDK.
-        self.options = {"api_level": None, **options}
+        self.options = {"api_level": None, "profile": "documented", **options}
         self.port = 0
         self.process = None
 
