@@ -110,7 +110,7 @@ def test_calls_that_fail_on_a_locked_database_change_nothing(world):
             ("PUT", "state", {}),
             ("POST", "reset", None),
         ]:
-            assert world.send(method, f"/__admin/{path}", body)()[0] == 500, path
+            assert world.send(method, f"/__admin/{path}", body)()[0] == 503, path
             assert [world.admin("GET", view) for view in views] == before, path
 
 

@@ -13,7 +13,7 @@ from support.client_packages import succeed
 def test_every_build_names_its_engine():
     output = succeed(ROOT, "make", "--dry-run", "run", "debug", "notices", "bench-tools")
     commands = re.findall(r"swift (?:build|test) .*", output + (ROOT / ".ci/swift-test").read_text())
-    assert len(commands) == 5 and all("--build-system native" in each for each in commands), commands
+    assert len(commands) == 6 and all("--build-system native" in each for each in commands), commands
 
 
 @pytest.mark.parametrize("banner, found", [
