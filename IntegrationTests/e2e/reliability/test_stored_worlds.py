@@ -6,9 +6,11 @@ import sqlite3
 import stat
 import threading
 import time
+from contextlib import closing
 
 import pytest
 from support.checkout import ROOT
+from support.raw_world import RawWorld
 from support.receivers import receiver
 
 from scheduler0_mock import Server
@@ -105,6 +107,27 @@ def test_a_damaged_file_is_named_and_left_alone(database, cli):
     result = cli("serve", "--port", "0", "--database", database)
     assert result.returncode == 2 and "dev.db-worlds: it is not a database" in result.stderr
     assert beside.read_text().startswith("my notes")
+
+
+def test_a_write_that_cannot_be_stored_is_not_acknowledged(database):
+    with Server(database=database, now=NOW) as server:
+        world = server.world("mine")
+        add_job(world, "stored")
+        with closing(sqlite3.connect(database.with_name("dev.db-worlds"))) as other:
+            other.execute("BEGIN IMMEDIATE")
+            for name in ("first", "repeated"):
+                project = {"name": name, "description": "d", "createdBy": "me"}
+                status, body = RawWorld(world.url).send("POST", "/api/v1/projects", project)()
+                assert status == 500 and "cannot be stored" in body["data"]
+            assert "dev.db-worlds" in world.call("PUT", "snapshots/one", taken=(503,))["error"]
+            assert jobs(world) == ["stored"]
+            add_job(server.world(), "the default world has its own file")
+        add_job(world, "later")
+        server.kill()
+    with Server(database=database) as server:
+        world = server.world("mine")
+        assert jobs(world) == ["stored", "later"]
+        assert [project["name"] for project in world.state()["projects"]][1:] == ["first"]
 
 
 def test_the_jobs_of_a_stored_world_run_before_anybody_asks_for_it(database):

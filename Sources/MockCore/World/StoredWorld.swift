@@ -6,12 +6,14 @@ package final class StoredWorld {
     private static let dataImage = "data"
     private static let snapshotPrefix = "snapshot/"
 
-    private let file: WorldsFile
+    fileprivate let file: WorldsFile
     private let name: String
     /// The images in the file. Those that can change have the contents that were last written.
     private var images: [String: Store.Contents?] = [:]
     private var history = ClockHistory()
     private var hasFailed = false
+    /// Whether the last write failed, and had data or a snapshot that exists nowhere else.
+    fileprivate private(set) var lacksData = false
 
     package init(name: String, in file: WorldsFile) { (self.name, self.file) = (name, file) }
 
@@ -55,6 +57,7 @@ package final class StoredWorld {
         var changes = wanted.compactMap { image, contents in
             contents.flatMap { $0.change(of: image, since: images[image] ?? nil) }
         }
+        lacksData = !changes.isEmpty
         for number in world.history.lastingNumbers {
             let image = Self.image(ofCopy: number)
             let new = hasCopy(number) ? nil : world.historyMemory.copy(number, of: world)?.contents
@@ -70,7 +73,7 @@ package final class StoredWorld {
             try file.write(
                 changes, removing: removed, history: world.history.json.text, isRunning: isRunning, of: name)
         }
-        (images, history) = (wanted, world.history)
+        (images, history, lacksData) = (wanted, world.history, false)
     }
 
     /// A failure is logged once, and the next call tries again.
@@ -88,6 +91,23 @@ package final class StoredWorld {
 extension World {
     /// Under `--database`, call this after anything that may have changed the world, and before responding.
     package func storeChanges() { stored?.saveOrReport(self) }
+
+    /// While changes exist only in memory, no write may be acknowledged, because a crash would lose it. Returns the
+    /// error for such a write, or nil if everything is stored by now.
+    package func errorWhileUnstored() -> ControlError? {
+        guard let stored, stored.lacksData else { return nil }
+        storeChanges()
+        guard stored.lacksData else { return nil }
+        return ControlError(
+            status: 503, error: "the latest change of this world cannot be stored in \(stored.file.path)",
+            hint: "it is kept in memory, and is stored once that file is unlocked and its disk has space")
+    }
+
+    /// The same error as a response of the request's API, with the status that it gives to a database's failure.
+    package func responseWhileUnstored(to request: APIRequest) -> HTTPResponse? {
+        guard request.call.method != "GET", errorWhileUnstored() != nil else { return nil }
+        return api(of: request).errorResponse("the world cannot be stored; see the mock's log", status: 500)
+    }
 
     /// Call this before the world is deleted, so that no later turn stores it. Returns whether it was stored.
     package func stopStoring() -> Bool { stored.take() != nil }

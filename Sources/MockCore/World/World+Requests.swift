@@ -48,8 +48,10 @@ extension World {
         }
     }
 
+    func api(of request: APIRequest) -> any MockedAPI { apis.first { $0.name == request.api } ?? scheduler0 }
+
     private func withFaults(_ request: APIRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {
-        let api = apis.first { $0.name == request.api } ?? scheduler0
+        let api = api(of: request)
         // A web page never sees the response to its CORS preflight. A fault that hit the preflight would hide the
         // failure that the test is about, so preflights are spared.
         let isSpared = request.call.headers.isPreflight(method: request.call.method)

@@ -56,12 +56,15 @@ actor WorldActor {
     func handle(_ request: APIRequest) async -> HTTPResponse {
         await moves.gate.pass()
         let input = begin(.api(request.call))
+        // A client that repeats an unacknowledged write must not make it twice.
+        if let refusal = world.responseWhileUnstored(to: request) { return hooks.finish(input, refusal, in: turn) }
         let handled = await resolve(writes: request.call.method != "GET") {
             $0.world.handle(request, wall: $0.wall)
         } afterTimeout: {
             world.giveUp(request.call, after: $0, wall: wall)
         }
-        let response = await webhooks.early.send(before: handled, through: self)
+        let stored = world.responseWhileUnstored(to: request) ?? handled
+        let response = await webhooks.early.send(before: stored, through: self)
         return hooks.finish(input, response, in: turn)
     }
 
@@ -80,8 +83,9 @@ actor WorldActor {
         let input = begin(.control(call, properties))
         let handled = await handler(self)
         let response = hooks.finish(input, handled, in: turn)
-        if properties.effect == .resets, response.status < 400 { hooks.didReset(in: turn) }
-        return response
+        guard call.operation.method != "GET", response.status < 400 else { return response }
+        if properties.effect == .resets { hooks.didReset(in: turn) }
+        return world.errorWhileUnstored()?.response ?? response
     }
 
     /// Handles a request to a built-in sink.
