@@ -148,3 +148,8 @@ def test_executions_are_spent_if_the_quota_suffices(cluster):
     before = everything(cluster.url)
     result = cluster("contract", "admin", "--run-jobs", "--only", "executions", voters=SEVERAL)
     assert result.returncode == 0 and everything(cluster.url) != before
+
+
+def test_an_unknown_account_is_no_verdict_on_the_server(cluster):
+    result = cluster("contract", "operator", account=9999, voters=SEVERAL)
+    assert result.returncode == 2 and "the server has no account 9999" in result.stderr, result.stdout + result.stderr

@@ -31,7 +31,11 @@ struct AccountSetup: Sendable {
             try recorder.permissions.allow(.cluster)
             && Scenarios.chosen(by: options).contains { $0.name == QuotaScenario.scenario.name }
         let (accounts, homeID) = try await homeAccount(client, usesUpQuotas: usesUpQuotas, tokens: Self.tokens)
-        let home = try await caller(client, homeID, Self.workingScopes)
+        let home: Caller
+        do { home = try await caller(client, homeID, Self.workingScopes) } catch {
+            guard accounts == nil, await isUnknown(account: homeID) else { throw error }
+            throw CouldNotRun("the server has no account \(homeID): check --account-id")
+        }
         var other: Caller?
         if let id = try await accounts?.account(for: .other, tokens: Self.tokens) {
             other = try await caller(client, id, Self.workingScopes)
@@ -41,6 +45,16 @@ struct AccountSetup: Sendable {
         return Callers(
             home: home, other: other, admin: client.authenticated(by: client.authentication, account: homeID),
             login: target.operatorLogin, scoped: scoped, accounts: accounts)
+    }
+
+    /// The System account always exists, so reading it tells an unknown account from a route that is missing.
+    private func isUnknown(account: Int64) async -> Bool {
+        func read(_ id: Int64) async -> Int? {
+            await RowReader(recorder: recorder, account: String(id), timeout: options.timeout).get("/accounts/\(id)")?
+                .status
+        }
+        guard await read(account) == 404 else { return false }
+        return await read(1) == 200
     }
 
     /// Whether a key gets a 403 for a documented `/cluster`, as does a request without a login. The access checks report
