@@ -122,6 +122,7 @@ import Testing
         ("every day at lunchtime, at 12:30", "10:20", "30 12 * * *, 10T12:30"),
         ("Remind me to ring 020 0315 tomorrow", "10:20", "11T09:00, note"),
         ("Send the digest every day, Peru time, at 7am", "10:20", "asks"),
+        ("Send the digest every day, Leeds time, at 7am", "10:20", "asks"),
         ("start dinner tomorrow at 6:30", "10:20", "11T18:30, note"),
         ("check it hourly on weeknights from 00:00 to 6:00", "10:20", "0 0-6 * * 1-5, 11T00:00, note"),
         ("drink water every 2 hours starting at 9am this week", "10:20", "0 9-23/2 * * *, 10T11:00, 14T23:00, note"),

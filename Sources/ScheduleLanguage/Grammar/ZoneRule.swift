@@ -140,7 +140,9 @@ extension Reader {
         // "every day Brazil time at 9am"
         guard followsTime else {
             let isCountry = tokens[index].isCapitalised && index > 0 && ZoneNames.isCountry(word(index))
-            return (isPlaceName || isCountry) && endsPhrase(index + 2)
+            // "every day, Leeds time, at 7am"
+            let isSetOff = isMark(index - 1, ",") && isMark(index + 2, ",") && tokens[index].isCapitalised
+            return (isPlaceName || isCountry || isSetOff && !isActivity(index)) && endsPhrase(index + 2)
         }
         // "6am central heating"
         if isWord(index, "central mountain") { return true }
