@@ -57,6 +57,7 @@ struct DifferenceList: ParsableCommand {
         ### Harm
 
         A spec of five fields only warns if `/prompt` has returned it at level 1.0, or `/ai/schedule` has written it.
+        [Feature 3](quotas.md#features) raises an account's execution quota.
 
         \(table { $0.treatment == .harms })
 
@@ -70,11 +71,14 @@ struct DifferenceList: ParsableCommand {
 
         ## Quirks that are reproduced
 
-        Strict mode fails a test that meets one of these. When a request creates or updates a job, the mock checks its
-        next 12 years for clock changes, distant runs and an endDate between two runs.
+        `scheduler0-mock differences` also prints what the documentation says of each. Strict mode fails a test that
+        meets one, except for the counts of `attempts-are-paid` and `local-jobs-log-first-run`. When a request creates
+        or updates a job, the mock checks its next 12 years for clock changes, distant runs and an endDate between two
+        runs.
 
         A seed's recurring job without a start, or with a past one, counts as started. So does a new job with a past
-        start. The control API resumes a paused job in spite of `idle-jobs-stay-idle`.
+        start. The control API resumes a paused job in spite of `idle-jobs-stay-idle`. That quirk, `planned-run-stays`,
+        `finished-jobs-are-rewritten` and `any-path-is-restored` can lose runs or data.
 
         \(table { $0.treatment == .reproduced && $0.facts.isReported && !$0.isRefuted })
 
@@ -102,13 +106,6 @@ struct DifferenceList: ParsableCommand {
 
         \(table { $0.treatment == .violatesDocument })
 
-        ## Differences that lose jobs or data
-
-        [Feature 3](quotas.md#features) raises an account's execution quota. Adding it also activates all its jobs.
-        The tables above have the advice for each of these.
-
-        \(dangers)
-
         \(requeueing)
 
         ## When a warning is withdrawn
@@ -135,23 +132,8 @@ struct DifferenceList: ParsableCommand {
         """
     }
 
-    private static var dangers: String {
-        let titles: KeyValuePairs<Quirk, String> = [
-            .finishedJobsCrashServer: "Activating a finished one-time job crashes the server",
-            .reportsCrashServer: "A worker's report can crash the server at every start",
-            .runningJobsAreRequeued: "Adding feature 3 during a call or retry can crash the server",
-            .endlessCronSearch: "A spec that never matches stops the jobs of every account",
-            .cleanupRetiresJobs: "Cleaning up the execution log deactivates all jobs",
-            .anyPathIsRestored: "Restoring a file that is not a database destroys all data",
-            .idleJobsStayIdle: "A job that was paused across a run stays idle",
-            .finishedJobsAreRewritten: "A change during a job's last run is lost",
-            .plannedRunStays: "A new startDate moves no run",
-        ]
-        return titles.map { "- \($1) (`\($0.name)`)." }.joined(separator: "\n")
-    }
-
     private static let requeueing = """
-        ### After a restart, creating jobs can crash the server
+        ## After a restart, creating jobs can crash the server
 
         The mock neither imitates this nor warns of it, because it depends on the node's history. It was seen on one
         node. Several nodes should be immune (inferred from the source).
@@ -177,16 +159,21 @@ struct DifferenceList: ParsableCommand {
         the lead is 0. Repeat that after each event that raises the lead.
         """
 
+    /// The documented behaviour has a column only where the default profile follows it.
     private static func table(of isIncluded: (Quirk) -> Bool) -> String {
-        let rows = Quirk.allCases.filter(isIncluded).map { quirk in
-            let facts = quirk.facts
-            let cells = ["`\(quirk.name)`", facts.documents, facts.server, facts.instead, facts.evidence.beyondUsual]
+        let quirks = Quirk.allCases.filter(isIncluded)
+        let isReproduced = quirks.allSatisfy { $0.treatment == .reproduced }
+        func row(_ name: String, _ documented: String, _ others: String...) -> String {
+            let cells = [name] + (isReproduced ? [] : [documented]) + others
             return "| \(cells.joined(separator: " | ")) |"
         }
-        let head = [
-            "| Quirk | Documented or expected | Real server | Advice | Other evidence |", "|---|---|---|---|---|",
-        ]
-        return (head + rows).joined(separator: "\n")
+        let head = row("Quirk", "Documented or expected", "Real server", "Advice", "Other evidence")
+        let rule = "|" + String(repeating: "---|", count: isReproduced ? 4 : 5)
+        let rows = quirks.map { quirk in
+            let facts = quirk.facts
+            return row("`\(quirk.name)`", facts.documents, facts.server, facts.instead, facts.evidence.beyondUsual)
+        }
+        return ([head, rule] + rows).joined(separator: "\n")
     }
 }
 
