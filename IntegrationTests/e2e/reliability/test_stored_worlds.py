@@ -82,6 +82,19 @@ def test_the_series_before_a_reset_can_be_undone_after_a_restart(database):
         assert server.world().call("POST", "clock/undo", {"all": True})["clock"]["now"] == NOW
 
 
+@pytest.mark.parametrize("restarts", [False, True])
+def test_an_undone_reset_does_not_end_the_series(database, restarts):
+    with Server(database=database, now=NOW) as server:
+        server.world().call("POST", "clock/advance?undoable=true", {"by": "2d"})
+        server.world().call("POST", "seed/reload")
+        if restarts:
+            server.stop()
+            server.start()
+        server.world().call("POST", "clock/undo", {})
+        server.world().call("POST", "clock/advance?undoable=true", {"by": "2d"})
+        assert server.world().call("POST", "clock/undo", {"all": True})["clock"]["now"] == NOW
+
+
 @pytest.mark.parametrize("folder", sorted((ROOT / "Fixtures/stored-worlds").iterdir()), ids=lambda path: path.name)
 def test_each_stored_format_opens_whole(database, folder):
     for file in folder.iterdir():

@@ -11,6 +11,7 @@ struct ClockHistory: Equatable {
     struct Move: Equatable {
         var number: Int
         let isReset: Bool
+        /// Whether the series before it was over. A reset ends that series only until it is undone.
         var beginsSeries: Bool
         /// The clock's time, and the last webhook, before the move.
         var at: Instant

@@ -27,7 +27,7 @@ extension World {
         defer { trimHistory() }
         do {
             let move = ClockHistory.Move(
-                number: try saveCopy(), isReset: isReset, beginsSeries: isReset || history.isSeriesOver,
+                number: try saveCopy(), isReset: isReset, beginsSeries: history.isSeriesOver,
                 at: engine.clock.latest, lastWebhookID: lastWebhookID, wasUntouched: isUntouched)
             history.moves.append(move)
             (history.undos, history.isSeriesOver) = ([], isReset)
@@ -119,7 +119,8 @@ extension World {
     /// The position of the move that `all`, or else a single undo, takes back.
     private func indexOfMove(all: Bool) -> Int? {
         guard all else { return history.moves.indices.last }
-        return history.moves.lastIndex { $0.beginsSeries && hasCopy($0.number) } ?? history.moves.indices.first
+        let first = history.moves.lastIndex { ($0.beginsSeries || $0.isReset) && hasCopy($0.number) }
+        return first ?? history.moves.indices.first
     }
 
     private func mustDiscardNothing(_ writes: LaterWrites, by action: String) throws {
