@@ -44,7 +44,8 @@ struct TestFinding: Sendable {
 
     /// The outcome, the remedy and how to accept it, for a failure that no option has asked for.
     var explanation: [String] {
-        let accept = #"  If that is meant, add "\#(name ?? "")" to the test's option acceptDifferences."#
+        let option = "the test's option acceptDifferences (AcceptDifferences in Go)"
+        let accept = #"  If that is meant, add "\#(name ?? "")" to \#(option)."#
         return [sentence(after: name)] + (advice.map { ["  \($0)"] } ?? []) + [accept]
     }
 
