@@ -35,6 +35,26 @@ def test_fixture_first(own, scheduler0_mock):
 def test_fixture_last(scheduler0_mock, own):
     assert url() == "own"
 
+@pytest.fixture
+def app():
+    return url()
+
+@pytest.fixture
+def later(request):
+    request.applymarker(pytest.mark.scheduler0_mock(now="2030-01-01"))
+
+def test_a_fixture_before_the_world(later, app, scheduler0_mock):
+    assert (app, scheduler0_mock.now.year) == (scheduler0_mock.url, 2030)
+
+@pytest.fixture(scope="class")
+def shared():
+    yield url(), os.environ["SCHEDULER0_API_SECRET"]
+    assert url().startswith("http://127.0.0.1:0/")
+
+class TestAWiderFixture:
+    def test_it_leads_nowhere(self, shared, scheduler0_mock):
+        assert shared[0].startswith("http://127.0.0.1:0/") and shared[1] != "hush" and url() == scheduler0_mock.url
+
 test_afterwards = test_without_a_world
 """
 
@@ -45,7 +65,7 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
     monkeypatch.setenv("SCHEDULER0_API_SECRET", "hush")
     pytester.makeconftest("import os\nos.environ['SCHEDULER0_ACCOUNT_ID'] = 'of conftest'")
     pytester.makepyfile(TESTS)
-    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=6)
+    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=8)
 
 
 def test_a_follower_redirects_to_its_own_world(scheduler0_mock, cli):
