@@ -1,8 +1,8 @@
 """Sets up a test's world early, for the fixtures that run before `scheduler0_mock`.
 
-With `sync_time` those fixtures read the world's time. With `scheduler0_mock_environment` or the shell's variables, they
-reach the world through the application. They still run before `scheduler0_mock`, so a marker that they apply takes
-effect, and the world's clock overrides a clock that they set.
+With `sync_time` those fixtures read the world's time, and with `scheduler0_mock_environment` they reach the world
+through the application. They still run before `scheduler0_mock`, so a marker that they apply takes effect, and the
+world's clock overrides a clock that they set.
 """
 
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Optional
 
 import pytest
 
-from . import shell_variables, sync_time
+from . import sync_time
 from .keys import WORLDS
 from .options import environment_lines
 from .pytest_internals import fixture_definitions, raise_from_wrapper, requested_fixtures
@@ -56,7 +56,7 @@ class _EarlyWorld:
         worlds = item.stash[WORLDS]
         try:
             worlds.discard_if_outdated()
-            if self._has_environment or _needs_world_early(item):
+            if self._has_environment or sync_time.is_wanted(item):
                 worlds.get("")
         except _SET_UP_ERRORS:
             worlds.discard("")
@@ -66,7 +66,7 @@ class _EarlyWorld:
 def pytest_collection_finish(session: pytest.Session) -> None:
     has_environment = bool(environment_lines(session.config))
     with_world = [item for item in session.items if _FIXTURE in _fixture_names(item)]
-    early = [item for item in with_world if has_environment or _needs_world_early(item)]
+    early = [item for item in with_world if has_environment or sync_time.is_wanted(item)]
     for item in early:
         definitions = fixture_definitions(item)
         # A user's override of the fixture stays first, because it may call `deliver_to`, which has to happen before the
@@ -76,10 +76,6 @@ def pytest_collection_finish(session: pytest.Session) -> None:
         _fixture_names(item).sort(key=lambda name: 1 if name == _FIRST_FIXTURE else _rank(definitions.get(name)))
     if early:
         session.config.pluginmanager.register(_EarlyWorld(has_environment))
-
-
-def _needs_world_early(item: pytest.Item) -> bool:
-    return shell_variables.are_inherited(item.config) or sync_time.is_wanted(item)
 
 
 def _move_to_requested_place(item: pytest.Item) -> None:

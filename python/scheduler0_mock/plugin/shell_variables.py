@@ -11,32 +11,25 @@ from .options import EXEC, environment_lines
 if TYPE_CHECKING:
     from ..world import World
 
-#: The values before and after the test's world, which a fixture of a wider scope sees. Nothing listens on port 0.
+#: The values that fixtures see before and after the test's world. Nothing listens on port 0.
 _NOWHERE = {
     "SCHEDULER0_BASE_URL": "http://127.0.0.1:0/this-fixture-needs-scheduler0_mock_environment",
     "SCHEDULER0_ACCOUNT_ID": "0",
     **{f"SCHEDULER0_{name}": "no-world-yet" for name in ("API_KEY", "API_SECRET", "USERNAME", "PASSWORD")},
 }
 _WORKER_KEY = "scheduler0_mock_shell_variables"
-_PLUGIN = pytest.StashKey["_ShellVariables"]()
 
 
 def watch(config: pytest.Config) -> None:
     """Call this before a conftest.py can set variables."""
     given = {name: os.environ[name] for name in _NOWHERE if os.environ.get(name)}
     if given and not config.stash[EXEC] and not environment_lines(config):
-        config.stash[_PLUGIN] = _ShellVariables(given)
-        config.pluginmanager.register(config.stash[_PLUGIN])
-
-
-def are_inherited(config: pytest.Config) -> bool:
-    """Whether the shell has set any, so that a test's fixtures need its world before they run."""
-    return _PLUGIN in config.stash and bool(config.stash[_PLUGIN].given)
+        config.pluginmanager.register(_ShellVariables(given))
 
 
 class _ShellVariables:
     def __init__(self, given: dict[str, str]) -> None:
-        self.given = given
+        self._given = given
         #: The values that this plugin has set last.
         self._ours: dict[str, str] = {}
         self._has_world = False
@@ -44,11 +37,11 @@ class _ShellVariables:
     @pytest.hookimpl(optionalhook=True)
     def pytest_configure_node(self, node: Any) -> None:
         """An xdist worker also inherits what a conftest.py has set, so only the controller knows the shell's part."""
-        node.workerinput[_WORKER_KEY] = self.given
+        node.workerinput[_WORKER_KEY] = self._given
 
     def pytest_sessionstart(self, session: pytest.Session) -> None:
         if hasattr(session.config, "workerinput"):
-            self.given = session.config.workerinput.get(_WORKER_KEY, {})
+            self._given = session.config.workerinput.get(_WORKER_KEY, {})
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
@@ -67,12 +60,12 @@ class _ShellVariables:
     @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_teardown(self) -> Iterator[None]:
         yield
-        self._set(self.given)
+        self._set(self._given)
 
     def _set(self, values: Mapping[str, str]) -> None:
         """A variable that a fixture has set stays as it is."""
         self._ours = {
-            name: values[name] for name, given in self.given.items()
+            name: values[name] for name, given in self._given.items()
             if os.environ.get(name) in (given, _NOWHERE[name], self._ours.get(name, given))
         }
         os.environ.update(self._ours)
