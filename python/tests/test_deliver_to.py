@@ -5,6 +5,7 @@ import contextvars
 import sqlite3
 import sys
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, closing
 
@@ -19,6 +20,7 @@ from sqlalchemy.orm import Session
 from scheduler0_mock import Refused
 from scheduler0_mock.forwarding import RECEIVERS
 from scheduler0_mock.receivers.handler_errors import describe
+from scheduler0_mock.receivers.handling import Handling
 
 TENANT = contextvars.ContextVar("tenant")
 
@@ -91,6 +93,16 @@ def test_a_handler_may_call_the_mock_and_end_the_test(scheduler0_mock):
     daily(scheduler0_mock)
     with pytest.raises(pytest.fail.Exception, match="1 job"):
         scheduler0_mock.advance(days=1)
+
+
+def test_an_error_that_ends_the_test_is_raised_once(scheduler0_mock, monkeypatch):
+    note = Handling.note
+    monkeypatch.setattr(Handling, "note", lambda *arguments: (time.sleep(0.1), note(*arguments)))
+    scheduler0_mock.deliver_to(lambda _: pytest.fail("once"))
+    daily(scheduler0_mock)
+    with pytest.raises(pytest.fail.Exception, match="once"):
+        scheduler0_mock.advance(days=1)
+    assert scheduler0_mock.advance(seconds=1).fired == 0
 
 
 @pytest.mark.scheduler0_mock(seed={"accounts": [{"id": 9, "name": "Mine"}]})
@@ -363,6 +375,7 @@ from django.contrib.auth.models import Group
 from django.core.asgi import get_asgi_application
 from django.core.wsgi import get_wsgi_application
 from scheduler0_mock.forwarding import RECEIVERS
+from scheduler0_mock.receivers.handling import Handling
 
 @pytest.mark.parametrize("application", [get_wsgi_application, get_asgi_application])
 def test_due(db, scheduler0_mock, application):

@@ -8,7 +8,7 @@ import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager, suppress
-from typing import TypeVar
+from typing import Optional, TypeVar
 
 from . import frameworks
 from .addresses import keep_redirect, restore_redirected
@@ -43,6 +43,8 @@ class Receiver:
         self.errors: list[BaseException] = []
         #: Hints about the failed webhooks, for the failure report.
         self.advice: set[str] = set()
+        #: What a wait has raised last. A handler's error on the test's thread reaches `errors` only afterwards.
+        self._raised: Optional[BaseException] = None
         self._dispatcher = Dispatcher(target)
         self._lock = threading.Lock()
         self._pair = threading.Barrier(2)
@@ -89,10 +91,14 @@ class Receiver:
     @contextmanager
     def _waiting(self, is_blocking: bool) -> Iterator[Waiter]:
         earlier = self.errors
-        with self._dispatcher.waiting(is_blocking) as waiter:
-            yield waiter
+        try:
+            with self._dispatcher.waiting(is_blocking) as waiter:
+                yield waiter
+        except BaseException as raised:
+            self._raised = raised
+            raise
         for error in self.errors:
-            if ends_the_test(error) and error not in earlier:
+            if ends_the_test(error) and error not in earlier and error is not self._raised:
                 raise error
 
     # Methods that run on a webhook's thread
