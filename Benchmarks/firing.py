@@ -16,8 +16,8 @@ from run import Program, Server
 from subjects import Subject
 
 ACCOUNT = "/api/v1/accounts/123"
-MINUTELY = {"projectId": 123, "timezone": "UTC", "spec": "* * * * *"}
-YEARLY = {"projectId": 123, "timezone": "UTC", "spec": "0 0 1 7 *"}
+MINUTELY = {"projectId": 123, "timezone": "UTC", "spec": "* * * * *", "startDate": "2026-01-01T00:01:00Z"}
+YEARLY = {"projectId": 123, "timezone": "UTC", "spec": "0 0 1 7 *", "startDate": "2026-07-01T00:00:00Z"}
 
 
 def serve(subject: Subject, **options) -> Server:
@@ -99,7 +99,8 @@ def seconds_with_receiver(subject: Subject, kind: type[http.server.HTTPServer], 
     with kind(("127.0.0.1", 0), Handler) as receiver, frozen(subject) as server:
         threading.Thread(target=receiver.serve_forever, daemon=True).start()
         executor = add_webhook(server, f"http://127.0.0.1:{receiver.server_port}")
-        server.send("POST", "/api/v1/jobs", [MINUTELY | {"spec": "0 0 9 * * *", "executorId": executor}] * 20)
+        daily = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z", "executorId": executor}
+        server.send("POST", "/api/v1/jobs", [MINUTELY | daily] * 20)
         seconds, fired = advance(server, "P7D")
         receiver.shutdown()
     assert fired == len(received) == 140, (fired, len(received))

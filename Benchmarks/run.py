@@ -23,6 +23,7 @@ from subjects import Subject
 
 HEADERS = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 JOB = {"projectId": 123, "timezone": "UTC", "spec": "@every 24h", "executorId": 456, "data": "payload"}
+JOB["startDate"] = "2099-01-01T00:00:00Z"  # A job without a start runs at once.
 SECONDS, CONNECTIONS = 2, 16
 MEGABYTES = 2**20 / 1e6  # in a mebibyte
 
@@ -47,6 +48,9 @@ class Server(Measured, scheduler0_mock.Server):
     def __enter__(self) -> "Server":
         self.start()
         return self
+
+    def _check_version(self) -> None:
+        """The last release's program is started with this launcher too."""
 
 
 class Program(Measured):
@@ -87,7 +91,7 @@ class Client:
 def ordinary_test(client: Client, world: str):
     """What one test does in the world at that path."""
     client.send("PUT", f"{world}/__admin/clock", {"mode": "frozen", "now": "2026-01-01T00:00:00Z"})
-    client.send("POST", f"{world}/api/v1/jobs", [JOB | {"spec": "0 9 * * *"}])
+    client.send("POST", f"{world}/api/v1/jobs", [JOB | {"spec": "0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}])
     client.send("GET", f"{world}/api/v1/jobs")
     client.send("POST", f"{world}/__admin/clock/advance", {"by": "P2D"})
 
@@ -102,7 +106,8 @@ def fill(server: Server, count: int):
     while made < count:
         batch = min(100, count - made)
         answer = json.loads(server.send("POST", "/api/v1/jobs", [JOB] * batch))
-        task = json.loads(server.send("GET", f"/api/v1/async-tasks/{answer['data']}"))
+        for _ in range(2):  # The first read finds the task in progress.
+            task = json.loads(server.send("GET", f"/api/v1/async-tasks/{answer['data']}"))
         assert task["data"]["state"] == 2, task
         made += batch
 
