@@ -188,8 +188,11 @@ struct TestEnvironment: Sendable {
 
     var warnings: [String] {
         variables.sorted { $0.key < $1.key }.compactMap { name, value in
-            guard name.hasPrefix(MockVariables.prefix), !MockVariables.isServiceLink(name, value) else { return nil }
-            return whyIgnored(name).map { "\(name) is ignored: \($0)" }
+            // The test for a link compiles a regular expression, so it comes last.
+            guard name.hasPrefix(MockVariables.prefix), let reason = whyIgnored(name),
+                !MockVariables.isServiceLink(name, value)
+            else { return nil }
+            return "\(name) is ignored: \(reason)"
         }
     }
 

@@ -227,7 +227,7 @@ def has_gate(config: pytest.Config) -> bool:
 
 def is_judged(config: pytest.Config) -> bool:
     """Whether any finding can fail a test of this run. Grave ones do, unless strict mode is switched off."""
-    return has_gate(config) or str(option(config, "strict")).lower() not in _OFF
+    return str(option(config, "strict")).lower() not in _OFF or has_gate(config)
 
 
 def is_on(value: object) -> bool:
