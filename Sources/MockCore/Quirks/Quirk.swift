@@ -178,6 +178,13 @@ package enum Quirk: Int, CaseIterable, Sendable {
 }
 
 extension Set<Quirk> {
+    /// `subtracting` would hash every other quirk again.
+    func without(_ quirk: Quirk) -> Self {
+        var rest = self
+        rest.remove(quirk)
+        return rest
+    }
+
     /// Parses the cron spec of a request as a server with these quirks does.
     func cronSpec(_ text: String) throws(CronError) -> CronSpec {
         var library: CronLibraryRules = []
@@ -191,7 +198,7 @@ extension Set<Quirk> {
     /// Parses the spec of a stored job, which may have been accepted without `cronLibrarySyntax`.
     func storedCronSpec(_ text: String) throws(CronError) -> CronSpec {
         if let spec = try? cronSpec(text) { return spec }
-        return try subtracting([.cronLibrarySyntax]).cronSpec(text)
+        return try without(.cronLibrarySyntax).cronSpec(text)
     }
 }
 

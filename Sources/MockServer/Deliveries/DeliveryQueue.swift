@@ -15,7 +15,7 @@ struct DeliveryQueue {
     private struct Receiver {
         /// Deliveries that are ready or open.
         var underWay = 0
-        var waiting = CircularBuffer<Delivery>()
+        var waiting = CircularBuffer<Delivery>(initialCapacity: 1)
     }
 
     private struct Open {
@@ -26,7 +26,7 @@ struct DeliveryQueue {
     /// The key is the whole URL, because a server may hang at one path and work at another.
     private var receivers: [String: Receiver] = [:]
     /// The deliveries that can start now.
-    private var ready = CircularBuffer<Delivery>()
+    private var ready = CircularBuffer<Delivery>(initialCapacity: 1)
     private var open: [Delivery.ID: Open] = [:]
     /// The world's generation when unwanted deliveries were last dropped.
     var generation = 0

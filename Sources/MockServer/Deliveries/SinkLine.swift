@@ -6,7 +6,7 @@ import NIOCore
 /// its copies. It lives inside the world's actor.
 final class SinkLine {
     private let clock: WallClock
-    private var line = CircularBuffer<(delivery: Delivery, route: WebhookRoute)>()
+    private var line = CircularBuffer<(delivery: Delivery, route: WebhookRoute)>(initialCapacity: 1)
 
     init(clock: WallClock) { self.clock = clock }
 

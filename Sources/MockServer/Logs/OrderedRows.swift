@@ -13,7 +13,7 @@ struct OrderedRows<Row: LogRow> {
         static func == (left: Late, right: Late) -> Bool { left.row.id == right.row.id }
     }
 
-    private var ordered = CircularBuffer<Row>()
+    private var ordered = CircularBuffer<Row>(initialCapacity: 1)
     /// Each of these precedes the last of `ordered`.
     private var late = Heap<Late>()
 

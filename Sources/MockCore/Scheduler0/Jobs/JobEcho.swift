@@ -15,7 +15,7 @@ struct JobEcho {
 
     init(of sent: JSON, _ quirks: Set<Quirk>) throws {
         self.sent = try Fields(sent, structName: "Job")
-        self.quirks = quirks.subtracting([.firstRunAtOnce])
+        self.quirks = quirks.without(.firstRunAtOnce)
     }
 
     /// The job in a task's output or in a test invocation.

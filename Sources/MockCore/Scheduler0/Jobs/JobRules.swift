@@ -99,7 +99,7 @@ struct JobRules {
         } else if isSent {
             noteSecondsFirst(text)
         }
-        let isDocumentedSyntax = (try? api.quirks.subtracting([.cronLibrarySyntax]).cronSpec(text)) != nil
+        let isDocumentedSyntax = (try? api.quirks.without(.cronLibrarySyntax).cronSpec(text)) != nil
         if isSent, isDocumentedSyntax != (spec != nil) {
             let message = "spec `\(text)`: the real server \(spec == nil ? "rejects" : "accepts") this spelling"
             _ = api.isOnElseReport(.cronLibrarySyntax, when: .always, at: place, message)
@@ -116,7 +116,7 @@ struct JobRules {
 
     /// Marks the quirk `cron-seconds-first` as triggered if it changes the meaning of this spec.
     private func noteSecondsFirst(_ text: String) {
-        let documented = try? api.quirks.subtracting([.cronSecondsFirst]).storedCronSpec(text)
+        let documented = try? api.quirks.without(.cronSecondsFirst).storedCronSpec(text)
         if documented != (try? api.quirks.storedCronSpec(text)) { api.markTriggered(.cronSecondsFirst) }
     }
 
