@@ -49,7 +49,7 @@ enum WorldControl {
         guard let reversal = actor.turn.world.takeReversal() else { return response }
         // The world no longer waits for these, but their receivers have got them.
         for row in context.world.pending.rows where reversal.webhooks.contains(row.delivery.id) {
-            actor.logAbandoned(row.delivery, after: row.waited, in: context.world.deliveries)
+            context.world.deliveries.addAbandoned(row.delivery, after: row.waited, of: actor.webhooks)
         }
         context.world.deliveries.mark(reversal)
         context.world.recorder.add(reversal, by: context.call, response, in: actor.turn.observed)

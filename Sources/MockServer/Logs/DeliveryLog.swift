@@ -22,6 +22,14 @@ struct DeliveryLog: WorldObserver {
         failed.clear()
     }
 
+    /// Only the log gets a webhook that an undo has abandoned, because it has neither failed nor succeeded.
+    func addAbandoned(_ delivery: Delivery, after took: Duration, of webhooks: ScheduledWebhooks) {
+        let id = webhooks.numbers.next()
+        webhooks.numbers.close(id)
+        let row = CompletedDelivery(id: id, delivery: delivery, delivered: Delivered(outcome: .cancelled), took: took)
+        _ = rows.append(row, id: id)
+    }
+
     /// Marks the webhooks that an undo or a redo has taken back. Those that it has brought back lose their mark.
     func mark(_ reversal: Reversal) {
         for log in [rows, failed.rows] {

@@ -20,7 +20,7 @@ actor WorldActor {
     private var wall: Instant
     private let polls = LongPolls()
     let moves: ClockMoves
-    private let webhooks: ScheduledWebhooks
+    let webhooks: ScheduledWebhooks
     private var alarm = Alarm()
     private let chosenLane = Mutex<LongWork?>(nil)
 
@@ -271,14 +271,6 @@ actor WorldActor {
         let completed = CompletedDelivery(id: id, delivery: delivery, delivered: delivered, took: clock.uptime - start)
         for each in hooks.observers { each.didComplete(completed, in: turn.observed) }
         return completed
-    }
-
-    /// Only the log gets a webhook that an undo has abandoned, because it has neither failed nor succeeded.
-    func logAbandoned(_ delivery: Delivery, after took: Duration, in log: DeliveryLog) {
-        let id = webhooks.numbers.next()
-        webhooks.numbers.close(id)
-        let row = CompletedDelivery(id: id, delivery: delivery, delivered: Delivered(outcome: .cancelled), took: took)
-        _ = log.rows.append(row, id: id)
     }
 
     // MARK: After a call
