@@ -33,14 +33,13 @@ class NoteTests(InBrowser):
             page.wait_for_url(f"**/*delivery-{count}")
         self.assertEqual([row["jobIds"] for row in self.world.call("GET", "deliveries")["deliveries"]], [[2]] * 3)
 
-    def test_the_note_of_a_repeated_run_fits(self):
+    def test_the_note_of_a_failed_run_fits(self):
         self.world.call("PUT", "sinks/quickstart", {"answers": [{"status": 500}]})
-        self.world.call("POST", "jobs/1/run")
         for width in WIDTHS:
             page = self.with_jobs(width)
             before = page.evaluate(POSITIONS)
             page.evaluate("run(state.jobs[0])")
-            expect(page.locator("#say")).to_contain_text("will look like a repeat")
+            expect(page.locator("#say")).to_contain_text("failed: answered 500")
             expect(page.get_by_role("button", name="Read all")).to_be_hidden()
             self.assertEqual((page.evaluate(POSITIONS), page.evaluate(OVERFLOWING)), (before, []), width)
             page.close()

@@ -108,8 +108,7 @@ async function run(job) {
   try {
     const ran = await call("POST", `jobs/${encodeURIComponent(job.id)}/run`);
     const name = nameOf(job).replace(/^(.{29}).{2,}$/su, "$1…");   // leaves room for the result
-    state.said = [ran.state === "success" ? `${name} ran` : h("span", { class: "bad" }, `${name} failed: ${ran.reason}`),
-      ran.hint && h("span", { class: "odd", title: capital(ran.hint) }, "(again at this instant: its next webhook will look like a repeat)")];
+    state.said = [ran.state === "success" ? `${name} ran` : h("span", { class: "bad" }, `${name} failed: ${ran.reason}`)];
     drawSay();
     if (ran.deliveries.length) open(`delivery-${ran.deliveries.at(-1)}`);
     load("jobs", "timeline", "journal");
