@@ -26,7 +26,7 @@ PARAMETERS = {
 JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me"}
 BODIES = {
     "createJobs": [{**JOB, "spec": "0 0 7 * * *"}, {**JOB, "startDate": "2026-02-01T09:00:00Z"}],
-    "updateJob": {"data": "changed", "modifiedBy": "me"},
+    "updateJob": {"projectId": 5000000021, "data": "changed", "modifiedBy": "me"},
     "scheduleFromPrompt": {"prompt": "Send a report every Monday at 9 AM", "executorId": 456, "createdBy": "me"},
     "reportLocalExecutions": [{"jobId": 5000000042, "uniqueId": "run-1", "state": 1}],
 }
@@ -59,15 +59,15 @@ def example_body(operation):
 
 
 def call(path, operation):
-    name, required = operation["operationId"], {}
+    name, required, is_for_operator = operation["operationId"], {}, operation["x-required-scope"] == "admin"
     for parameter in map(resolved, operation.get("parameters", [])):
         if parameter["in"] == "path":
             required[parameter["name"]] = ROWS[path.split("/")[1]]
-        elif parameter.get("required"):
+        elif parameter.get("required") or (parameter["name"] == "X-Account-ID" and not is_for_operator):
             required[parameter["name"]] = 123 if parameter["name"] == "X-Account-ID" else parameter["example"]
     return Call(
         name, required | PARAMETERS.get(name, {}), BODIES.get(name) or example_body(operation),
-        is_for_operator=operation["x-required-scope"] == "admin", has_result="204" not in operation["responses"],
+        is_for_operator=is_for_operator, has_result="204" not in operation["responses"],
     )
 
 

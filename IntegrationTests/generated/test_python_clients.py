@@ -81,7 +81,8 @@ def field_paths(value, path=()):
     return {path}.union(*(field_paths(each, (*path, key)) for key, each in members))
 
 
-@pytest.mark.scheduler0_mock(seed={"extends": "full"}, api_level="1.2")
+# The faults change nothing in a response without a body.
+@pytest.mark.scheduler0_mock(seed={"extends": "full"}, api_level="1.2", accept_difference="unused")
 @pytest.mark.parametrize("faults", [[], ["precise-dates", "new-field"]], ids=["today", "newer"])
 @pytest.mark.parametrize("generator", CLIENTS)
 @pytest.mark.parametrize("call", CALLS, ids=lambda call: call.operation)
