@@ -8,7 +8,8 @@ from support import PROGRAM, browser
 
 class Report(unittest.TestCase):
     def test_the_coverage_table_fits_a_laptop_screen(self):
-        report = subprocess.check_output([PROGRAM, "exec", "--report=html=-", "--", "true"], text=True, timeout=60)
+        command = [PROGRAM, "exec", "--min-operations=0", "--report=html=-", "--", "true"]
+        report = subprocess.check_output(command, text=True, timeout=60)
         with browser() as chromium:
             page = chromium.new_page()
             page.set_content(report)

@@ -172,9 +172,9 @@ enum SubtleMutations {
             .set("/data/executions/*/executionVersion", 0)),
         Mutation(
             "a pulled job of another executor", sees: "local-executors", of: ["pullLocalExecutorJobs"],
-            .set("/data/*/executorId", 1)),
+            .set("/data/*/executorId", 987_654)),
         Mutation(
-            "a listed job is another's", sees: "jobs", of: ["listJobs"], .set("/data/jobs/*/projectId", 1)),
+            "a listed job is another's", sees: "jobs", of: ["listJobs"], .set("/data/jobs/*/projectId", 987_654)),
         Mutation(
             "the input of a task is another's", sees: "jobs", of: ["getAsyncTask"], .set("/data/input", "[]")),
         Mutation(

@@ -215,7 +215,8 @@ def test_an_exhausted_quota_is_named_instead_of_its_effects(cluster):
     left = call(cluster, "GET", "accounts/123/execution-count")["executionCount"]
     reports = [{"jobId": 1, "uniqueId": str(number), "state": 1} for number in range(left - 5)]
     call(cluster, "POST", f"local-executors/{executor}/executions", reports)
-    options = [*plain_key(cluster), *SERVER, "--run-jobs", "--only", "runs", "--timeout", "2", "--report", "json=-"]
+    options = [*plain_key(cluster), *SERVER, "--test-cluster", "--run-jobs", "--only", "runs", "--timeout", "2"]
+    options += ["--report", "json=-"]
     report = json.loads(through(node_2026(cluster), "contract", *options)[0].stdout)
     breaches = [each["sentence"] for each in report["findings"] if each["severity"] == "breach"]
     assert "execution quota is exhausted" in report["verdict"] and len(breaches) == 1 and "quota" in breaches[0]
