@@ -82,6 +82,11 @@ built:
 # Tests start Python hundreds of times, and it would compile the same modules each time.
 unexport PYTHONDONTWRITEBYTECODE
 
+# A server takes its API level from the SDK in the active virtual environment. Only `make run` should.
+ifeq ($(filter run,$(MAKECMDGOALS)),)
+unexport VIRTUAL_ENV
+endif
+
 # Scripts start servers with the package of this checkout.
 test-flask test-page test-disk test-receivers test-generated test-schemathesis soak bench: export PYTHONPATH := $(CURDIR)/python
 

@@ -8,6 +8,8 @@ repository="$(cd "$folder/../.." && pwd)"
 versions=(1.0.0 1.2.0)
 export SCHEDULER0_MOCK_BINARY="${SCHEDULER0_MOCK_BINARY:-$repository/.build/debug/scheduler0-mock}"
 export PYTHONPATH="$repository/python"
+# A server would take its API level from the SDK in that environment.
+unset VIRTUAL_ENV
 
 for version in "${versions[@]}"; do
     bash "$repository/.ci/venv" "sdk-$version" >/dev/null
