@@ -143,6 +143,27 @@ def test_a_write_that_cannot_be_stored_is_not_acknowledged(database):
         assert [project["name"] for project in world.state()["projects"]][1:] == ["first"]
 
 
+@pytest.mark.parametrize(("earlier", "path"), [((), "seed/reload"), (("seed/reload", "clock/undo"), "clock/redo")])
+def test_data_is_replaced_only_after_its_copy_is_stored(database, earlier, path):
+    with Server(database=database, now=NOW) as server:
+        world = server.world()
+        add_job(world, "kept")
+        world.call("PUT", "snapshots/makes-the-file")
+        for each in earlier:
+            world.call("POST", each)
+        with closing(sqlite3.connect(database.with_name("dev.db-worlds"))) as other:
+            other.execute("BEGIN IMMEDIATE")
+            refusal = world.call("POST", path, taken=(500, 503))
+            assert jobs(world) == ["kept"]
+            assert "locked" in refusal["error"]
+        world.call("POST", path)
+        server.kill()
+    with Server(database=database) as server:
+        assert jobs(server.world()) == []
+        server.world().call("POST", "clock/undo")
+        assert jobs(server.world()) == ["kept"]
+
+
 def test_the_jobs_of_a_stored_world_run_before_anybody_asks_for_it(database):
     called = threading.Event()
     with Server(database=database) as server:

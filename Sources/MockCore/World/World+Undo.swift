@@ -21,17 +21,26 @@ extension World {
 
     // MARK: Moves
 
-    /// Saves a copy of the world, and then calls `change`. If that fails, the history stays as it was.
+    /// Saves a copy of the world, and then calls `change`.
     func undoably(isReset: Bool = false, _ change: () throws -> Void) throws {
-        let earlier = history
-        defer { trimHistory() }
-        do {
+        try record {
             let move = ClockHistory.Move(
                 number: try saveCopy(), isReset: isReset, beginsSeries: history.isSeriesOver,
                 at: engine.clock.latest, lastWebhookID: lastWebhookID, wasUntouched: isUntouched)
             history.moves.append(move)
             (history.undos, history.isSeriesOver) = ([], isReset)
-            // The copy must be stored before the data that it protects is replaced.
+        } before: {
+            try change()
+        }
+    }
+
+    /// Changes the history and stores it, and only then calls `change`, so that a kill cannot replace data whose copy
+    /// is still in memory. If anything fails, the history stays as it was.
+    private func record(_ changeHistory: () throws -> Void, before change: () throws -> Void) throws {
+        let earlier = history
+        defer { trimHistory() }
+        do {
+            try changeHistory()
             try stored?.save(self, addingOnly: true)
             try change()
         } catch {
@@ -96,13 +105,15 @@ extension World {
                     ? "only an undo since the last move, reset or restart can be redone" : Self.limits)
         }
         if !force { try mustDiscardNothing(undo.writes, by: "a redo") }
-        defer { trimHistory() }
         var moves = undo.moves
-        (moves[0].number, moves[0].at, moves[0].wasUntouched) = (try saveCopy(), engine.clock.latest, isUntouched)
-        try restore(after, keepingIDs: true)
-        history.undos.removeLast()
-        history.moves += moves
-        history.isSeriesOver = undo.wasSeriesOver
+        try record {
+            (moves[0].number, moves[0].at, moves[0].wasUntouched) = (try saveCopy(), engine.clock.latest, isUntouched)
+            history.undos.removeLast()
+            history.moves += moves
+            history.isSeriesOver = undo.wasSeriesOver
+        } before: {
+            try restore(after, keepingIDs: true)
+        }
         return noteReversal(of: undo.number, after: undo.lastWebhookID, undo.writes, isReset: moves[0].isReset)
     }
 
