@@ -8,6 +8,7 @@ import SeededTesting
 import Sockets
 import TestTraits
 import Testing
+import WireJSON
 
 /// Each change of a server gets its verdict, whether or not the server has the real one's quirks.
 @Suite(.alone)
@@ -38,18 +39,24 @@ struct MutationTests {
         }
     }
 
+    /// The jobs are due at the first whole second that is two seconds away, which is the last of this minute.
+    @Test func anIgnoredStepIsFoundAtTheEndOfAMinute() async throws {
+        let mutation = try #require(Mutations.all.first { $0.description == "a step is ignored" })
+        try await Self.check(mutation, .server, clock: ["mode": "ticking", "now": "2090-01-01T12:00:56Z"])
+    }
+
     @Test func everyMutationHasANameOfItsOwn() {
         #expect(Set(Mutations.all.map(\.description)).count == Mutations.all.count)
     }
 
-    private static func check(_ mutation: Mutation, _ profile: SuiteOptions.Profile) async throws {
+    private static func check(_ mutation: Mutation, _ profile: SuiteOptions.Profile, clock: JSON? = nil) async throws {
         if case .isQuirk(let name) = mutation.verdict, profile == .server {
             #expect(Quirk.allCases.map(\.name).contains(name))
             return
         }
         let spoiler = SpoilingTransport(mutation, document: try APIDocument.builtIn.get().contract)
         let report: Report
-        do { report = try await self.report(of: mutation, profile, spoiler) } catch {
+        do { report = try await self.report(of: mutation, profile, clock, spoiler) } catch {
             Issue.record("\(mutation) (\(profile)) has no report: \(error)")
             return
         }
@@ -71,10 +78,11 @@ struct MutationTests {
         #expect(isRight, context)
     }
 
-    private static func report(of mutation: Mutation, _ profile: SuiteOptions.Profile, _ spoiler: SpoilingTransport)
-        async throws -> Report
-    {
+    private static func report(
+        of mutation: Mutation, _ profile: SuiteOptions.Profile, _ clock: JSON?, _ spoiler: SpoilingTransport
+    ) async throws -> Report {
         let server = try await TestServer.start { $0.world.profile = profile == .server ? .server : .documented }
+        if let clock { try await server.running.world().call("PUT", "clock", clock) }
         let (inbox, listener) = try await WebhookInbox.listening(behind: spoiler)
         var target = server.target
         target.transport = spoiler

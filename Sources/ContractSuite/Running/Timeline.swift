@@ -50,7 +50,9 @@ struct Timeline: Sendable {
             let (project, now) = try await datedProject(test)
             // The set-up takes as long as about 40 such writes.
             lead = max(lead, min((.now - began) * 40, .seconds(20)))
-            let start = Instant(seconds: (now + .milliseconds(Int64(lead / .milliseconds(1)))).secondsRoundedUp)
+            let earliest = (now + .milliseconds(Int64(lead / .milliseconds(1)))).secondsRoundedUp
+            // From a minute's last second, the spec `2-59/3` has the same first runs with its step and without it.
+            let start = Instant(seconds: earliest % 60 == 59 ? earliest + 1 : earliest)
             let timeline = Timeline(
                 test: test, project: project, start: start, localStart: .now + .milliseconds((start - now).milliseconds)
             )
