@@ -12,6 +12,7 @@ func TestAFunctionIsStubbedAndItsCallsAreListed(t *testing.T) {
 		FlaskPrefix: "/cron", FlaskTimezone: "Asia/Tokyo", FlaskAuth: "ada:tea", FlaskJobStores: []string{"durable"},
 		FlaskExecutors: []string{"slow"}, FlaskJobDefaults: map[string]any{"maxInstances": 2},
 	})
+	w.Function("tasks:coffee", Function{Delay: time.Hour})
 	w.Function("tasks:tea", Function{Result: "raises", Message: "no water", Delay: 36 * time.Hour})
 	job := `{"id": "tea", "func": "tasks:tea", "trigger": "cron", "hour": 12, "kwargs": {"cup_size": "big"},
 		"jobstore": "durable", "executor": "slow"}`

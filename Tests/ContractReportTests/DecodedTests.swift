@@ -73,6 +73,7 @@ import WireJSON
         ("{'url':'https://Me@shop.example'}", "{'url':'https://me@shop.example/'}", "changed /data/url"),
         ("{'note':'https://shop.example is Up'}", "{'note':'https://shop.example is up'}", "changed /data/note"),
         ("{'name':'Tea'}", "{'name':'tea'}", "changed /data/name"),
+        ("{'name':'123'}", "{'name':'456'}", "changed /data/name"),
         ("{'tags':['a','b']}", "{'tags':['a']}", "lost /data/tags/1"),
         ("{'tags':['a']}", "{'tags':['a','a']}", "changed /data/tags"),
         ("{'id':1,'name':'a'}", "null", "lost /data/id, lost /data/name"),

@@ -71,6 +71,12 @@ import WireJSON
         #expect(refusal?.error == error)
     }
 
+    @Test func aNullThatChoosesTheFormOfABodyCountsAsAbsent() throws {
+        let test = try TestWorld()
+        #expect(test.control("PUT", "functions/a:b", ["result": .null, "delay": "PT1M"]).json["result"] == "success")
+        #expect(test.control("PUT", "clock", ["mode": .null]).text == test.control("PUT", "clock", [:]).text)
+    }
+
     @Test func thenIsLiveWithoutAScriptAndDefaultsToSuccessInOne() throws {
         let test = try TestWorld()
         let path = "executors/456/outcomes"

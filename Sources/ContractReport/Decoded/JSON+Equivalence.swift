@@ -29,7 +29,7 @@ extension JSON {
     var isContainer: Bool { arrayValue != nil || objectValue != nil }
 
     /// The object or list that this string holds as JSON, as a job's data and a task's output do.
-    var parsedString: JSON? { stringValue.flatMap { try? JSON.parse($0) }.flatMap { $0.isContainer ? $0 : nil } }
+    var parsedString: JSON? { stringValue.flatMap { try? JSON.parse($0) }.flatMap { $0.isContainer ? $0 : .none } }
 
     /// Whether `decoded` has the same meaning as this value of a response.
     func isDecoded(as decoded: JSON) -> Bool {

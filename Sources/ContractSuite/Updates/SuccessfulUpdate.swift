@@ -83,7 +83,7 @@ struct SuccessfulUpdate: Sendable {
     private func row(after update: JSONObject) async throws -> JSON? {
         let response = try await test.raw("PUT", path, .object(update))
         test.recorder.ignoreReturnedRow()
-        return response.status == 200 ? try test.expect(await test.raw("GET", path), status: 200).data : nil
+        return response.status == 200 ? try test.expect(await test.raw("GET", path), status: 200).data : .none
     }
 
     private func comparison(of change: CustomChange) -> Comparison { change.fields.reduce(comparison) { $0[$1] } }

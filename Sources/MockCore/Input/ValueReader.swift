@@ -129,7 +129,7 @@ struct ValueReader: Sendable {
         guard forms.count > 1, let key = forms[0].properties.keys.first else { return forms[0] }
         let values = forms.map { choices(resolved($0.properties[key] ?? [:])) }
         let all: JSON = ["enum": .array(values.flatMap(\.self))]
-        let said = given[key].flatMap { $0.isNull ? nil : $0 }
+        let said = given[key]?.isNull == false ? given[key] : .none
         guard let word = said ?? forms.lazy.compactMap({ standard($0.properties[key] ?? [:]) }).first else {
             throw missing(prefix + key, all)
         }
