@@ -125,7 +125,8 @@ def test_a_damaged_file_is_named_and_left_alone(database, cli):
 def test_a_write_that_cannot_be_stored_is_not_acknowledged(database):
     with Server(database=database, now=NOW) as server:
         world = server.world("mine")
-        add_job(world, "stored")
+        # A job that ran at once could have its outcome unstored, and then even the first write is not made.
+        world.call("POST", "jobs", {"spec": "@daily", "data": "stored", "startDate": "2026-02-01"})
         with closing(sqlite3.connect(database.with_name("dev.db-worlds"))) as other:
             other.execute("BEGIN IMMEDIATE")
             for name in ("first", "repeated"):
