@@ -144,6 +144,26 @@ def test_a_write_that_cannot_be_stored_is_not_acknowledged(database):
         assert [project["name"] for project in world.state()["projects"]][1:] == ["first"]
 
 
+@pytest.mark.parametrize("restarts", [False, True])
+def test_a_deletion_that_cannot_be_stored_is_refused(database, restarts):
+    with Server(database=database, now=NOW) as server:
+        add_job(server.world("mine"), "kept")
+        if restarts:
+            server.stop()
+            server.start()
+        with closing(sqlite3.connect(database.with_name("dev.db-worlds"))) as other:
+            other.execute("BEGIN IMMEDIATE")
+            assert "locked" in server.world().call("DELETE", "worlds/mine", taken=(503,))["error"]
+        add_job(server.world("mine"), "later")
+        server.kill()
+    with Server(database=database) as server:
+        assert jobs(server.world("mine")) == ["kept", "later"]
+        server.drop("mine")
+        server.kill()
+    with Server(database=database) as server:
+        assert names(server) == ["default"]
+
+
 @pytest.mark.parametrize(("earlier", "path"), [((), "seed/reload"), (("seed/reload", "clock/undo"), "clock/redo")])
 def test_data_is_replaced_only_after_its_copy_is_stored(database, earlier, path):
     with Server(database=database, now=NOW) as server:

@@ -7,7 +7,7 @@ package final class StoredWorld {
     private static let snapshotPrefix = "snapshot/"
 
     fileprivate let file: WorldsFile
-    private let name: String
+    fileprivate let name: String
     /// The images in the file. Those that can change have the contents that were last written.
     private var images: [String: Store.Contents?] = [:]
     private var history = ClockHistory()
@@ -109,6 +109,10 @@ extension World {
         return api(of: request).errorResponse("the world cannot be stored; see the mock's log", status: 500)
     }
 
-    /// Call this before the world is deleted, so that no later turn stores it. Returns whether it was stored.
-    package func stopStoring() -> Bool { stored.take() != nil }
+    /// Removes the world from its file, and keeps later turns from storing it. If this throws, nothing has changed.
+    package func removeFromFile() throws {
+        guard let stored else { return }
+        try stored.file.remove(stored.name)
+        self.stored = nil
+    }
 }

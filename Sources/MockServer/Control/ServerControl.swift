@@ -38,12 +38,12 @@ enum ServerControl {
         return ControlResponse.json(["worlds": .array(worlds)])
     }
 
-    static func dropWorld(_ context: ServerCall) async -> HTTPResponse {
+    static func dropWorld(_ context: ServerCall) async throws -> HTTPResponse {
         let text = context.call.parameters.text("name") ?? ""
         let name = WorldName(text)
         if name == .default { return AdminProblem.defaultWorld.response }
         guard let name else { return AdminProblem.badWorldName(text).response }
-        guard await context.worlds.drop(name) else { return AdminProblem.unknownWorld(text).response }
+        guard try await context.worlds.drop(name) else { return AdminProblem.unknownWorld(text).response }
         return ControlResponse.done
     }
 

@@ -1,16 +1,17 @@
 import MockCore
 import WireJSON
 
-/// Why the world of a request cannot be opened.
+/// Why the world of a request cannot be opened or deleted.
 enum WorldProblem: Error, Equatable {
     case tooMany(limit: Int)
     case cannotMake(WorldName, String)
+    case cannotDelete(WorldName, String)
     case stopping
     case testEnded(WorldName)
 
     var status: Int {
         switch self {
-        case .tooMany, .stopping: 503
+        case .tooMany, .cannotDelete, .stopping: 503
         case .cannotMake: 500
         case .testEnded: 410
         }
@@ -20,6 +21,7 @@ enum WorldProblem: Error, Equatable {
         switch self {
         case .tooMany(let limit): "the limit of \(limit) named worlds is reached"
         case .cannotMake(let name, let reason): "the world \(name) cannot be created: \(reason)"
+        case .cannotDelete(let name, let reason): "the world \(name) cannot be deleted from \(reason)"
         case .testEnded(let name): "the test that owned the world \(name) has ended"
         case .stopping: "the server is stopping"
         }
@@ -29,6 +31,7 @@ enum WorldProblem: Error, Equatable {
         switch self {
         case .tooMany: "delete unused worlds: DELETE /__admin/worlds/{name}"
         case .cannotMake: "see the server's log"
+        case .cannotDelete: "nothing was changed; try again when that file can be written"
         case .testEnded: "stop the thread or fixture that still uses it before the test ends"
         case .stopping: "start it again"
         }

@@ -184,29 +184,30 @@ final class Worlds: Sendable {
     }
 
     /// Deletes a world, and returns whether it did. The default world cannot be deleted.
-    func drop(_ name: WorldName) async -> Bool {
+    func drop(_ name: WorldName) async throws(WorldProblem) -> Bool {
         guard name != .default else { return false }
+        let wasUnread = try await removeFromFile(name)
         aliases.removeAll(of: name)
-        let wasStored = await removeFromFile(name)
         guard let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
             let world = try? await place.finished()
-        else { return wasStored }
+        else { return wasUnread }
         await world.actor.stop(with: AdminProblem.dropped.response, isDeleted: true)
         giveMemoryBack()
         return true
     }
 
-    /// Returns whether the world was stored. The name is still taken meanwhile, so no new world reads the old rows.
-    private func removeFromFile(_ name: WorldName) async -> Bool {
+    /// Returns whether it was in the file alone. The name is still taken meanwhile, so no new world reads the old rows.
+    private func removeFromFile(_ name: WorldName) async throws(WorldProblem) -> Bool {
         guard let file else { return false }
         let (place, isUnread) = registry.withLock { ($0.places[name], $0.unread[name] != nil) }
-        let wasStoring = await (try? place?.finished())?.withTurn { $0.world.stopStoring() }
-        guard isUnread || wasStoring == true else { return false }
-        do { try file.remove(name.text) } catch {
-            recipe.logger.error("the deleted world \(name) will be back at the next start: \(error)")
+        do {
+            if isUnread { try file.remove(name.text) }
+            try await (try? place?.finished())?.withTurn { try $0.world.removeFromFile() }
+        } catch {
+            throw .cannotDelete(name, "\(file.path): \(error)")
         }
         registry.withLock { $0.unread[name] = nil }
-        return true
+        return isUnread
     }
 
     /// Drops a test's world. A late request gets an error instead of creating it again.
@@ -215,7 +216,7 @@ final class Worlds: Sendable {
             if registry.closed.recent.count >= 50_000 { registry.closed = ([], registry.closed.recent) }
             _ = registry.closed.recent.insert(name.number)
         }
-        _ = await drop(name)
+        do { _ = try await drop(name) } catch { recipe.logger.error("\(error.error)") }
     }
 
     /// Lets a new test use the name.
