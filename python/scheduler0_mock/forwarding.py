@@ -1,11 +1,15 @@
 """`World.deliver_to`: tells the server where a world's webhooks go, and keeps the receivers of this process."""
 
+from contextlib import suppress
+from functools import partial
+from traceback import format_exception_only
 from typing import TYPE_CHECKING, Any, Optional, Protocol
 
-from . import missing_path
+from . import control, missing_path
 from .control import members
-from .errors import Refused
+from .errors import MockError, Refused
 from .files import real_files
+from .printing import encodable
 
 if TYPE_CHECKING:
     from .receivers.receiver import Receiver
@@ -18,6 +22,7 @@ RECEIVERS: "dict[str, Receiver]" = {}
 
 class _World(Protocol):
     url: str
+    _token: Optional[str]
 
     def call(self, method: str, path: str, body: Any = None) -> Any: ...
 
@@ -40,7 +45,7 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         from .receivers.receiver import Receiver
         from .receivers.targets import Target
 
-    receiver = Receiver(Target(target, **about_target))
+    receiver = Receiver(Target(target, **about_target), partial(_report_assertion, world))
     body = members({"to": receiver.url, "path": path, "webhook_secret": secret, "in_process": True})
     try:
         if not (path is None and receiver.target.is_function and _has_forwarded_executor(world, body)):
@@ -54,6 +59,13 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         kind = INTERFACES[receiver.target.interface]
         doubt = f'; the target counts as {kind}, so if it is a function, pass interface="function"'
         missing_path.watch(world.url, world.call, doubt)
+
+
+def _report_assertion(world: _World, error: AssertionError) -> None:
+    """The server decides whether it fails the test. Unlike `World.call`, this does not wait for other webhooks."""
+    text = "".join(format_exception_only(type(error), error))[:1000]
+    with suppress(MockError):  # The test may have ended its world or its server.
+        control.call(f"{world.url}/__admin/test/assertion", "POST", {"text": encodable(text)}, world._token)
 
 
 def _has_forwarded_executor(world: _World, body: dict[str, Any]) -> bool:

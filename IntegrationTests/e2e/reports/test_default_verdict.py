@@ -13,6 +13,7 @@ pytestmark = pytest.mark.usefixtures("no_options")
 JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "0 0 9 * * *"}
 TESTS = f"""
 import pytest, requests
+from scheduler0_mock import Server
 KEY = {{"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}}
 JOB = {JOB}
 
@@ -20,6 +21,7 @@ def send(world, path, job=None):
     return requests.request("POST" if job else "GET", f"{{world.url}}/api/v1/{{path}}", json=job and [job], headers=KEY)
 
 def run(world, handler):
+    world.freeze("2026-01-01T00:00:00Z")
     world.deliver_to(handler)
     send(world, "jobs", JOB)
     world.advance(days=1)
@@ -51,6 +53,25 @@ def test_excused(scheduler0_mock, name):
 def test_wrong_in_a_shared_world(scheduler0_mock_server):
     MISTAKES["unknown-route"](scheduler0_mock_server.world("shared"))
 
+def test_wrong_handler_in_a_shared_world(scheduler0_mock_server):
+    run(scheduler0_mock_server.world("handler"), asserts)
+    scheduler0_mock_server.drop("handler")
+
+def test_wrong_handler_on_a_server_of_its_own():
+    with Server() as server:
+        run(server.world(), asserts)
+
+def test_wrong_handler_that_was_replaced(scheduler0_mock):
+    run(scheduler0_mock, asserts)
+    scheduler0_mock.deliver_to(lambda webhook: None)
+
+@pytest.mark.scheduler0_mock(accept_difference="handler-assertion")
+def test_excused_in_a_shared_world(scheduler0_mock_server):
+    run(scheduler0_mock_server.world("excused"), asserts)
+
+def test_right_under_a_fault_in_a_shared_world(scheduler0_mock_server):
+    test_right_under_a_fault(scheduler0_mock_server.world("faulty"))
+
 @pytest.mark.scheduler0_mock(strict=True)
 def test_wrong_in_strict_mode(scheduler0_mock):
     send(scheduler0_mock, "jobs", JOB)
@@ -80,7 +101,7 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     command = [*prefix, sys.executable, "-m", "pytest", "-q", "-rfE"]
     result = pytester.run(*command)
     failed = [line.split("::")[1].split()[0] for line in result.outlines if line.startswith(("FAILED", "ERROR"))]
-    assert len(failed) == 9 and all(name.startswith("test_wrong") for name in failed), failed
+    assert len(failed) == 12 and all(name.startswith("test_wrong") for name in failed), failed
     for name in (each[len("test_wrong["):-1] for each in failed if "[" in each):
         assert f'accept_difference="{name}"' in result.stdout.str()
     assert "AssertionError: assert 1 == 7" in result.stdout.str()

@@ -19,6 +19,7 @@ enum ControlTable {
         "loadTestSeed": .init(.server(TestControl.loadSeed)),
         "resolveTestSettings": .init(.server(TestControl.settings)),
         "judgeTest": .init(.server(TestVerdict.respond)),
+        "noteAssertion": .init(.server(HandlerAssertion.respond)),
         "checkDecoded": .init(.server(DecodedCheck.respond)),
         "getTestReport": .init(.server(TestControl.testReport)),
         "getTestSummary": .init(.server(TestSummary.respond)),

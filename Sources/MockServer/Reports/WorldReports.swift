@@ -65,14 +65,22 @@ final class WorldReports: WorldObserver {
 
     func noteVerdict() { test.withLock { $0.hasVerdict = true } }
 
+    private func noteFaults(of delivery: Delivery) {
+        if delivery.isCopy || !delivery.cause.faults.isEmpty { test.withLock { $0.hasFaultyWebhook = true } }
+    }
+
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
+        if case .webhook(let delivery) = input.kind { noteFaults(of: delivery) }
+    }
+
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
-        if delivery.delivery.isCopy || !delivery.delivery.cause.faults.isEmpty {
-            test.withLock { $0.hasFaultyWebhook = true }
-        }
+        noteFaults(of: delivery.delivery)
         if !reports(of: test.withLock { $0 }).isEmpty { missingHandlers.note(delivery, report: add) }
     }
 
     func didReset(in turn: ObservedTurn) {
+        // A world that tests share is reset between them.
+        test.withLock { if !$0.hasBegun { $0.hasFaultyWebhook = false } }
         missingHandlers.forgetJobs()
         server.redirectedWrites.stopWaiting(in: world)
     }
@@ -84,7 +92,7 @@ final class WorldReports: WorldObserver {
     }
 
     @discardableResult
-    private func add(_ finding: Finding) -> ReportedFinding {
+    func add(_ finding: Finding) -> ReportedFinding {
         let test = test.withLock { $0 }
         return add(finding, to: reports(of: test), of: test)
     }

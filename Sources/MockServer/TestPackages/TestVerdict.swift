@@ -67,17 +67,11 @@ enum TestVerdict {
         ])
     }
 
-    /// The world's report with the handler's failed assertions. A fault or a variant can make a correct one fail.
+    /// The world's report with the handler's failed assertions.
     private static func withFailedAssertions(of body: ControlValues, _ world: ServedWorld) -> Report? {
         var report = world.reports.own.report
-        guard !world.sweep.hasVariant, !world.reports.hasFaultyWebhook else { return report }
         for error in body.list("handlerErrors") where error.flag("isAssertion") {
-            let text = SecretMask.masked(
-                text: String((error.text("text") ?? "").split(separator: "\n    at ").first ?? ""))
-            let message = PlainText.short(text.split(whereSeparator: \.isWhitespace).joined(separator: " "), 300)
-            let finding = Hazard.handlerAssertion.finding(
-                about: message, "an assertion failed in the webhook handler: \(message)",
-                advice: "Correct the code or the assertion. To make a webhook fail on purpose, raise another error.")
+            guard let finding = HandlerAssertion.finding(error.text("text") ?? "", in: world) else { continue }
             for _ in 0..<min(error.number("count") ?? 1, 1_000) { report?.add(finding) }
         }
         return report

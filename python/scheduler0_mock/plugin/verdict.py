@@ -8,20 +8,12 @@ from typing import Any
 import pytest
 
 from ..errors import MockError
-from ..forwarding import RECEIVERS
-from ..printing import encodable
 from ..world import start_call
 from . import run_report, unused
 from .options import fail
 from .own_world import OwnWorld
 from .pytest_internals import expects_failure
 from .strict import fail_on
-
-
-def _failed_assertions(url: str) -> list[dict[str, Any]]:
-    errors = RECEIVERS[url].errors if url in RECEIVERS else []
-    texts = {f"{type(each).__name__}: {each}"[:1000]: None for each in errors if isinstance(each, AssertionError)}
-    return [{"text": encodable(text), "isAssertion": True} for text in texts]
 
 
 class Verdict:
@@ -57,10 +49,7 @@ class Verdict:
         """
         if (own.is_strict or own.is_in_reports) and own.saved_report is None:
             continues = not (is_last and self._is_success)
-            facts = {
-                "outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues,
-                "handlerErrors": _failed_assertions(own.world.url),
-            }
+            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues}
             verdict = own.world.call("POST", "test/verdict", facts)
             self._forbidden += verdict["findings"]
             unused.note(self._item, verdict.get("unused", []))

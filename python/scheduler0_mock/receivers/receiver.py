@@ -37,8 +37,9 @@ MOST_ERRORS = 100
 
 
 class Receiver:
-    def __init__(self, target: Target) -> None:
+    def __init__(self, target: Target, report_assertion: Callable[[AssertionError], None]) -> None:
         self.target = target
+        self._report_assertion = report_assertion
         self.sees_headers = target.sees_headers
         self.errors: list[BaseException] = []
         #: Hints about the failed webhooks, for the failure report.
@@ -149,3 +150,6 @@ class Receiver:
         with self._lock:
             self.errors = [*self.errors, *handling.errors][-MOST_ERRORS:]
             self.advice = self.advice.union(advice_for(self.target, handling))
+        for each in handling.errors:
+            if isinstance(each, AssertionError):
+                self._report_assertion(each)
