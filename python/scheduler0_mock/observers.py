@@ -13,3 +13,5 @@ class Observer(Protocol):
 
 #: Observes the servers that have no observer of their own.
 default: Optional[Observer] = None
+#: The host and port of each server that has been used as a mock.
+mock_addresses: set[tuple[str, int]] = set()

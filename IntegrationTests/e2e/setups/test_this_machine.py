@@ -6,6 +6,9 @@ import subprocess
 import pytest
 import requests
 from support.login import LOGIN
+from support.receivers import receiver
+
+from scheduler0_mock import Server
 
 PROJECT = {"name": "shop", "description": "a shop", "createdBy": "me"}
 TESTS = """
@@ -62,6 +65,74 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
     pytester.makeconftest("import os\nos.environ['SCHEDULER0_ACCOUNT_ID'] = 'of conftest'")
     pytester.makepyfile(TESTS)
     pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=8)
+
+
+AT_IMPORT = """
+import asyncio, os, socket, urllib.request
+from urllib.parse import urlsplit
+import httpx, pytest, requests
+
+URL = os.environ["SCHEDULER0_BASE_URL"]
+session = requests.Session()
+CLIENTS = {
+    "a kept connection": lambda url: session.get(url, timeout=10),
+    "requests": lambda url: requests.get(url, timeout=10),
+    "urllib": lambda url: urllib.request.urlopen(url).close(),
+    "httpx": httpx.get,
+    "async httpx": lambda url: asyncio.run(httpx.AsyncClient().get(url)),
+}
+
+@pytest.fixture(scope="module")
+def of_production():
+    yield
+    session.get(URL + "/allowed")
+
+def test_without_a_world(of_production):
+    CLIENTS["a kept connection"](URL + "/allowed")
+
+@pytest.mark.parametrize("client", CLIENTS)
+def test_wrong(scheduler0_mock, client):
+    CLIENTS[client](scheduler0_mock.url + "/__admin/clock")
+    try:
+        CLIENTS[client](URL + "/leak")
+    except Exception:
+        pass
+
+@pytest.fixture(scope="class")
+def cleans_up():
+    yield
+    session.get(URL + "/leak")
+
+class TestACleanUp:
+    def test_with_a_world(self, cleans_up, scheduler0_mock):
+        pass
+
+    def test_without_one(self):
+        session.get(URL + "/allowed")
+
+def test_last_with_a_world(scheduler0_mock):
+    pass
+"""
+
+
+@pytest.mark.parametrize("host, arguments", [("127.0.0.1", []), ("localhost", ["-n1"])])
+def test_a_client_from_before_the_world_cannot_reach_the_shells_server(pytester, monkeypatch, host, arguments):
+    paths = []
+    with receiver(lambda request: (paths.append(request.path), request.reply())) as production:
+        monkeypatch.setenv("SCHEDULER0_BASE_URL", production.url.replace("127.0.0.1", host))
+        pytester.makepyfile(AT_IMPORT)
+        result = pytester.runpytest_subprocess(*arguments)
+    assert paths == ["/allowed"] * 3
+    result.assert_outcomes(passed=4, failed=5, errors=1)
+    assert "scheduler0_mock_environment" in result.stdout.str()
+
+
+def test_the_shells_server_may_be_the_mock_of_the_run(pytester, monkeypatch):
+    with Server() as server:
+        monkeypatch.setenv("SCHEDULER0_BASE_URL", server.url)
+        monkeypatch.setenv("SCHEDULER0_MOCK_URL", server.url.replace("127.0.0.1", "localhost"))
+        pytester.makepyfile("def test_it(scheduler0_mock):\n    scheduler0_mock.client().list_projects()")
+        pytester.runpytest_subprocess().assert_outcomes(passed=1)
 
 
 def test_a_follower_redirects_to_its_own_world(scheduler0_mock, cli):

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from . import shell_server
 from .options import EXEC, environment_lines
 
 if TYPE_CHECKING:
@@ -42,6 +43,7 @@ class _ShellVariables:
     def pytest_sessionstart(self, session: pytest.Session) -> None:
         if hasattr(session.config, "workerinput"):
             self._given = session.config.workerinput.get(_WORKER_KEY, {})
+        shell_server.guard(session.config, self._given.get("SCHEDULER0_BASE_URL", ""))
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
