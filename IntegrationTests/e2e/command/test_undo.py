@@ -9,7 +9,7 @@ import threading
 
 import pytest
 import requests
-from support.calls import JOB, api, fill
+from support.calls import JOB, api, executor, fill
 from support.checkout import ROOT
 from support.login import LOGIN
 from support.receivers import receiver
@@ -171,6 +171,63 @@ def test_a_reset_is_undone_and_the_rest_replays(start, cli):
     for line in ("redo", "advance 1d", "undo", "redo", "save bug.json"):
         run(line)
     assert "every response matches" in cli("replay", "bug.json").stdout
+
+
+def logs(world):
+    paths = {"requests": "requests", "deliveries": "deliveries", "deliveries/failed": "deliveries"}
+    rows = {path: [row["id"] for row in world.call("GET", path)[name]] for path, name in paths.items()}
+    return {**rows, "failures": world.call("GET", "failures")["failures"]}
+
+
+def test_undoing_a_reset_brings_back_the_logs(start, app):
+    _, world, run = start(now=NOW)
+    app.status = 500
+    api(world, "GET", "/api/v1/jobs")
+    world.call("POST", "jobs", {"executorId": executor(world, app.url), "startDate": "2026-01-01T01:00"})
+    api(world, "DELETE", "/api/v1/executors/457", {"deletedBy": "me"})
+    run("advance 1d")
+    before = logs(world)
+    assert all(before.values()), before
+    for line in ("reset", "reset", "undo"):
+        run(line)
+        assert not any(logs(world).values())
+        world.call("GET", "deliveries/1", taken=(404,))["error"]
+    run("undo")
+    assert logs(world) == before
+    run("redo")
+    assert not any(logs(world).values())
+    run("advance 1d")
+    run("undo")
+    run("undo")
+    assert logs(world)["deliveries/failed"] == before["deliveries/failed"]
+    app.status = 200
+    assert run("resend --failed").count("succeeded") == len(before["deliveries/failed"])
+    world.call("POST", "reset")
+    assert not any(logs(world).values())
+
+
+@pytest.mark.parametrize("edits_seed", [False, True])
+def test_undoing_a_reset_brings_back_the_recording_of_the_same_seed(start, cli, tmp_path, edits_seed):
+    _, world, run = start(now=NOW)
+
+    def saved():
+        text = json.dumps(world.call("GET", "recording"))
+        (tmp_path / "bug.json").write_text(text)
+        assert "every response matches" in cli("replay", "bug.json").stdout
+        return "the-bug" in json.dumps(json.loads(text)["steps"])
+
+    api(world, "GET", "/api/v1/jobs?note=the-bug")
+    run("advance 1d")
+    if edits_seed:
+        (tmp_path / "seed.json").write_text(json.dumps({"extends": "quickstart", "jobs": JOBS[:1]}))
+    for line in ("reset", "advance 1d", "reset", "undo", "undo"):
+        run(line)
+        api(world, "GET", "/api/v1/jobs")
+    run("undo")
+    run("advance 1d")
+    assert saved() != edits_seed
+    run("reset")
+    assert not saved()
 
 
 @pytest.mark.parametrize("line", ["clock freeze 2030-01-01", "reset", "undo"])

@@ -4,7 +4,7 @@ public import WireJSON
 /// The options that a world is created with. The worlds of one server share them, except for their addresses.
 public struct WorldOptions: Sendable {
     /// What a world holds before the first request.
-    public enum Seed: Sendable {
+    public enum Seed: Sendable, Equatable {
         /// The world that the Python SDK's samples assume, with project 123 and executor 456.
         case quickstart
         /// The System account and the operator's login only.

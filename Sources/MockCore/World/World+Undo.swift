@@ -17,6 +17,9 @@ extension World {
     /// Counts the moves, undos and redos.
     package var lastMoveNumber: Int { history.lastNumber }
 
+    /// Right after a reset, whether it has saved a copy.
+    package var isResetUndoable: Bool { history.moves.last?.isReset == true }
+
     package func takeReversal() -> Reversal? { reversal.take() }
 
     // MARK: Moves
@@ -156,7 +159,7 @@ extension World {
         return number
     }
 
-    private func hasCopy(_ number: Int) -> Bool {
+    package func hasCopy(_ number: Int) -> Bool {
         historyMemory.copy(number, of: self) != nil || stored?.hasCopy(number) == true
     }
 

@@ -8,22 +8,27 @@ enum SeedControl {
         let path = actor.turn.world.options.seedPath
         let isReadable = path.map(InputFile.isRegular) ?? false
         do {
+            let isAdvancing = actor.turn.world.isAdvancing
             var warnings: [String] = []
             if let path, isReadable { warnings = try replaceSeed(of: actor.turn.world, from: SeedFile(path: path)) }
             let call = try ControlDocument.builtIn.call("POST", "/reset", validBody: nil)
             let reset = WorldCall(call: call, properties: context.properties, world: context.world)
             let response = await WorldControl.reset(by: StateControl.resetUndoably, reset, actor)
             guard response.status < 400 else { return response }
-            // The recording has to start again, because it holds only one seed and a replay reads no file.
-            context.world.recorder.startOver(in: actor.turn.observed)
-            return ControlResponse.json([
-                "seedFile": path.map(JSON.string) ?? .null, "reloaded": .bool(isReadable),
-                "message": .string(message(path, isReadable: isReadable)),
-                "warnings": .array(warnings.map(JSON.string)),
-            ])
+            // A replay reads no file, and cannot end an advance at the same instant.
+            let step = (HTTPRequest(method: "POST", path: context.call.path), done(nil, isReadable: false))
+            context.world.recorder.startOver(after: isAdvancing ? nil : step, in: actor.turn.observed)
+            return done(path, isReadable: isReadable, warnings: warnings)
         } catch {
             return .control(error: error)
         }
+    }
+
+    private static func done(_ path: String?, isReadable: Bool, warnings: [String] = []) -> HTTPResponse {
+        ControlResponse.json([
+            "seedFile": path.map(JSON.string) ?? .null, "reloaded": .bool(isReadable),
+            "message": .string(message(path, isReadable: isReadable)), "warnings": .array(warnings.map(JSON.string)),
+        ])
     }
 
     private static func replaceSeed(of world: World, from file: SeedFile) throws(ControlError) -> [String] {

@@ -51,6 +51,7 @@ enum WorldControl {
         for row in context.world.pending.rows where reversal.webhooks.contains(row.delivery.id) {
             context.world.deliveries.addAbandoned(row.delivery, after: row.waited, of: actor.webhooks)
         }
+        context.world.logResets.follow(reversal, in: actor.turn.observed)
         context.world.deliveries.mark(reversal)
         context.world.recorder.add(reversal, by: context.call, response, in: actor.turn.observed)
         return response

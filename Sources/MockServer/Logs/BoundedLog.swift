@@ -8,6 +8,12 @@ protocol LogRow: Sendable {
     var bytes: Int { get }
 }
 
+/// A position in a log: the ID of the last row before it, and the number of rows before it.
+struct LogPosition {
+    fileprivate var id: Int64 = 0
+    fileprivate var count = 0
+}
+
 /// Keeps the newest requests or webhooks of one world in memory, and evicts the oldest. IDs are never reused.
 ///
 /// The log has its own lock, so appending a row needs no turn of the world's actor.
@@ -25,6 +31,8 @@ final class BoundedLog<Row: LogRow>: Clearable {
         var isAwaited = false
         /// The number of rows that were evicted since the log was last cleared, and the ID of the newest.
         var evicted: (count: Int, lastID: Int64) = (0, 0)
+        /// The rows before it are hidden from every read.
+        var start = LogPosition()
 
         mutating func insert(_ row: Row) {
             lastID = max(lastID, row.id)
@@ -89,8 +97,17 @@ final class BoundedLog<Row: LogRow>: Clearable {
             contents.searchEntries = [:]
             contents.bytes = 0
             contents.evicted = (0, 0)
+            contents.start = LogPosition()
         }
         budget.left(ObjectIdentifier(self))
+    }
+
+    /// Hides the rows before a position, by default all, and shows the later ones. Returns the previous position.
+    func start(at position: LogPosition?) -> LogPosition {
+        contents.withLock { contents in
+            let end = LogPosition(id: contents.lastID, count: contents.evicted.count + contents.rows.count)
+            return exchange(&contents.start, with: position ?? end)
+        }
     }
 
     func evictAll() {
@@ -104,7 +121,9 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
     // MARK: Reading
 
-    var all: [Row] { contents.withLock { Array($0.rows.sorted()) } }
+    var all: [Row] {
+        contents.withLock { contents in Array(contents.rows.sorted().drop { $0.id <= contents.start.id }) }
+    }
 
     /// The number of rows that were ever written.
     var writeCount: Int { contents.withLock { $0.writeCount } }
@@ -120,9 +139,11 @@ final class BoundedLog<Row: LogRow>: Clearable {
     }
 
     /// How many rows were evicted; 0 if none of them came after the one with this ID.
-    func evicted(since id: Int64) -> Int { contents.withLock { $0.evicted.lastID > id ? $0.evicted.count : 0 } }
+    func evicted(since id: Int64) -> Int {
+        contents.withLock { $0.evicted.lastID > max(id, $0.start.id) ? max(1, $0.evicted.count - $0.start.count) : 0 }
+    }
 
-    func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.find(id) } }
+    func find(_ id: Int64) -> Row? { contents.withLock { id > $0.start.id ? $0.rows.find(id) : nil } }
 
     /// Returns a page of rows, oldest first, and the number that match. If that is less than `atLeast`, the next
     /// `append` reports that a long poll is waiting.
@@ -132,8 +153,9 @@ final class BoundedLog<Row: LogRow>: Clearable {
         contents.withLock { contents in
             var total = 0
             var rows: [Row] = []
+            let lastSkipped = max(since ?? 0, contents.start.id)
             func take(_ row: Row) {
-                guard row.id > since ?? 0, matches(row) else { return }
+                guard row.id > lastSkipped, matches(row) else { return }
                 total += 1
                 if rows.count < limit { rows.append(row) }
             }

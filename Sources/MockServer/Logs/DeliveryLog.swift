@@ -17,11 +17,6 @@ struct DeliveryLog: WorldObserver {
         failed.add(row)
     }
 
-    func didReset(in turn: ObservedTurn) {
-        rows.clear()
-        failed.clear()
-    }
-
     /// Only the log gets a webhook that an undo has abandoned, because it has neither failed nor succeeded.
     func addAbandoned(_ delivery: Delivery, after took: Duration, of webhooks: ScheduledWebhooks) {
         let id = webhooks.numbers.next()

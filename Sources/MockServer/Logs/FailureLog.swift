@@ -37,5 +37,6 @@ final class FailureLog: WorldObserver {
 
     func didReplace(_ failure: ReplacedFailure) { runs.withLock { $0.remove(failure) } }
 
-    func didReset(in turn: ObservedTurn) { runs.withLock { $0 = FailedRuns() } }
+    /// Returns the runs that the log had.
+    func replace(with new: FailedRuns) -> FailedRuns { runs.withLock { exchange(&$0, with: new) } }
 }

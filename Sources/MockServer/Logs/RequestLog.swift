@@ -4,12 +4,10 @@ import OpenAPIContract
 import WireJSON
 
 /// What clients sent to the APIs of one world, and the control calls that read it. `ServedWorld.log` adds the rows.
-struct RequestLog: WorldObserver {
+struct RequestLog {
     let rows: BoundedLog<RequestRow>
 
     init(in budget: LogBudget) { rows = BoundedLog(in: budget) }
-
-    func didReset(in turn: ObservedTurn) { rows.clear() }
 
     static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         await context.world.requests.rows.searching(context.parameters, in: actor) { turn, isFound in

@@ -18,6 +18,8 @@ final class Recorder: Clearable, WorldObserver {
         var beforeReset: (webhooks: Delivery.ID, deliveries: Int64) = (0, 0)
         /// The number of the clock's last move before the newest checkpoint, which holds no history of moves.
         var lastMoveBeforeCheckpoint = 0
+        /// The recording from before a reset goes on until the next checkpoint, in case the reset is undone.
+        var longer: (window: RecordingWindow, lastMoveBeforeCheckpoint: Int)?
     }
 
     private let name: String
@@ -54,7 +56,7 @@ final class Recorder: Clearable, WorldObserver {
         }
     }
 
-    var bytes: Int { contents.withLock(\.window.bytes) }
+    var bytes: Int { contents.withLock { $0.window.bytes + ($0.longer?.window.bytes ?? 0) } }
     private var isEnabled: Bool { budget.maximumRows > 0 }
 
     /// Handles `GET /__admin/recording`. The file is built outside the actor, so that requests need not wait for it.
@@ -118,6 +120,7 @@ final class Recorder: Clearable, WorldObserver {
         defer { budget.note(self, bytes: bytes) }
         return contents.withLock { contents in
             if case .variant(let id) = action { contents.isInVariant = !id.isEmpty }
+            _ = contents.longer?.window.append(action, at: now, wall: wall)
             return contents.window.append(action, at: now, wall: wall)
         }
     }
@@ -129,7 +132,10 @@ final class Recorder: Clearable, WorldObserver {
 
     private func complete(_ step: Int, with delivered: Delivered, in turn: ObservedTurn) {
         let wall = turn.wall
-        contents.withLock { $0.window.complete(step, with: delivered, wall: wall) }
+        contents.withLock { contents in
+            contents.window.complete(step, with: delivered, wall: wall)
+            contents.longer?.window.complete(step, with: delivered, wall: wall)
+        }
         budget.note(self, bytes: bytes)
     }
 
@@ -139,7 +145,13 @@ final class Recorder: Clearable, WorldObserver {
     /// restored world.
     func add(_ reversal: Reversal, by call: ControlCall, _ response: HTTPResponse, in turn: ObservedTurn) {
         guard isEnabled else { return }
-        if reversal.takenBack > contents.withLock(\.lastMoveBeforeCheckpoint) {
+        let isReplayable = contents.withLock { contents in
+            if reversal.takenBack <= contents.lastMoveBeforeCheckpoint, let longer = contents.longer.take() {
+                (contents.window, contents.lastMoveBeforeCheckpoint) = longer
+            }
+            return reversal.takenBack > contents.lastMoveBeforeCheckpoint
+        }
+        if isReplayable {
             let request = HTTPRequest(method: "POST", path: call.path, body: call.body.json.serialized())
             return complete(append(.request(.control, request), in: turn), with: response, in: turn)
         }
@@ -175,7 +187,7 @@ final class Recorder: Clearable, WorldObserver {
             let lastMove = world.lastMoveNumber
             contents.withLock { contents in
                 contents.window.addCheckpoint(start)
-                contents.failure = nil
+                (contents.failure, contents.longer) = (nil, nil)
                 contents.lastMoveBeforeCheckpoint = lastMove
             }
         } catch {
@@ -184,18 +196,33 @@ final class Recorder: Clearable, WorldObserver {
     }
 
     /// Begins a new recording of a world that has just been reset.
-    func startOver(in turn: ObservedTurn) {
+    ///
+    /// - Parameter reset: The reset as a step, if a replay can repeat it. Its undo then restores the earlier steps.
+    func startOver(after reset: (call: HTTPRequest, response: HTTPResponse)? = nil, in turn: ObservedTurn) {
         guard isEnabled else { return }
+        if let reset { complete(append(.request(.control, reset.call), in: turn), with: reset.response, in: turn) }
         let before = contents.withLock(\.beforeReset)
         var start = Recording(world: name, options: turn.world.options, began: turn.wall)
         start.lastDeliveryID = before.deliveries
         start.checkpoint = turn.world.checkpointAfterReset(lastWebhookID: before.webhooks)
         let lastMove = turn.world.lastMoveNumber
-        contents.withLock { $0 = Contents(window: RecordingWindow(start), lastMoveBeforeCheckpoint: lastMove) }
+        contents.withLock { contents in
+            let longer = contents.longer ?? (contents.window, contents.lastMoveBeforeCheckpoint)
+            // A recording holds only one seed.
+            let goesOn =
+                reset != nil && longer.window.seed == start.options.seed && !longer.window.isIncomplete
+                && contents.open.values.allSatisfy(\.kind.isRead)
+            contents = Contents(
+                window: RecordingWindow(start, beside: longer.window), lastMoveBeforeCheckpoint: lastMove,
+                longer: goesOn ? longer : nil)
+        }
     }
 
     func clear() {
-        contents.withLock { $0.window.dropAll(because: "it was evicted to free memory for other worlds") }
+        contents.withLock { contents in
+            contents.window.dropAll(because: "it was evicted to free memory for other worlds")
+            contents.longer = nil
+        }
         budget.left(ObjectIdentifier(self))
     }
 }

@@ -24,8 +24,12 @@ struct RecordingWindow {
     private var stepsSeen = 0
     private(set) var bytes = 0
 
-    init(_ start: Recording) { held = start }
+    /// - Parameter other: A window that will get the same steps, and must give them the same numbers.
+    init(_ start: Recording, beside other: RecordingWindow? = nil) {
+        (held, nextOrder) = (start, other?.nextOrder ?? 0)
+    }
 
+    var seed: WorldOptions.Seed { held.options.seed }
     var isIncomplete: Bool { held.incomplete != nil }
     var needsCheckpoint: Bool { isIncomplete || bytes - (mark?.bytes ?? 0) >= Self.intervalBytes }
 

@@ -30,6 +30,8 @@ struct ObservedWorld {
 
     func isBeforeMidnight(_ delivery: Delivery) throws -> Bool { try world.isBeforeMidnight(delivery) }
 
+    func hasCopy(_ number: Int) -> Bool { world.hasCopy(number) }
+
     func checkpoint() throws -> Checkpoint { try Checkpoint(of: world) }
 
     func checkpointAfterReset(lastWebhookID: Int64) -> Checkpoint {

@@ -9,6 +9,7 @@ final class ServedWorld: Sendable {
     let deliveries: DeliveryLog
     let pending: PendingDeliveries
     let failures = FailureLog()
+    let logResets: LogResets
     let flaskPrefix: WorldPrefix
     let reports: WorldReports
     let events: WorldEvents
@@ -45,6 +46,7 @@ final class ServedWorld: Sendable {
         flaskPrefix = WorldPrefix(world.awaitsSeed ? chosen.initialFlaskPrefix : world.flaskPrefix)
         requests = RequestLog(in: recipe.logBudget)
         deliveries = DeliveryLog(in: recipe.logBudget)
+        logResets = LogResets(requests, deliveries, failures)
         reports = WorldReports(of: name, server: recipe.statistics)
         events = WorldEvents(clock: recipe.clock)
         pending = PendingDeliveries(clock: recipe.clock, events: events)
@@ -57,7 +59,7 @@ final class ServedWorld: Sendable {
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
         var observers: [any WorldObserver] = [
-            sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
+            sweep, recorder, logResets, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
         ]
         var overHTTP = recipe.deliveryClient
         overHTTP.noteUnlisted = { [reports, statistics = recipe.statistics] host in
