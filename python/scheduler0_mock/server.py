@@ -68,6 +68,8 @@ class Server:
         world = self._world(name)
         if observer := self._observer or observers.default:
             observer.used(self, name or "default")
+        if observers.world_taken:
+            observers.world_taken()
         return world
 
     def _control(self, method: str, path: str, body: Any = None) -> Any:

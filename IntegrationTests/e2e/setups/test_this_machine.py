@@ -43,18 +43,34 @@ def app():
     return url()
 
 def test_a_fixture_before_the_world(app, scheduler0_mock):
-    assert app.startswith("http://127.0.0.1:0/")
+    assert app.startswith("http://127.0.0.1:1/")
 
 @pytest.fixture(scope="class")
 def shared():
     yield url(), os.environ["SCHEDULER0_API_SECRET"]
-    assert url().startswith("http://127.0.0.1:0/")
+    assert url().startswith("http://127.0.0.1:1/")
 
 class TestAWiderFixture:
     def test_it_leads_nowhere(self, shared, scheduler0_mock):
-        assert shared[0].startswith("http://127.0.0.1:0/") and shared[1] != "hush" and url() == scheduler0_mock.url
+        assert shared[0].startswith("http://127.0.0.1:1/") and shared[1] != "hush" and url() == scheduler0_mock.url
+
+def test_a_variable_that_the_test_sets(monkeypatch, scheduler0_mock):
+    monkeypatch.setenv("SCHEDULER0_BASE_URL", "own")
 
 test_afterwards = test_without_a_world
+
+@pytest.fixture(scope="module")
+def of_both():
+    yield url()
+    assert url() == "production"
+
+def test_a_fixture_of_both_kinds_of_test(of_both, scheduler0_mock):
+    assert url() == scheduler0_mock.url
+
+def test_it_has_the_shells_variables(of_both):
+    assert of_both == "production"
+
+test_last = test_with_a_world
 """
 
 
@@ -64,18 +80,20 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
     monkeypatch.setenv("SCHEDULER0_API_SECRET", "hush")
     pytester.makeconftest("import os\nos.environ['SCHEDULER0_ACCOUNT_ID'] = 'of conftest'")
     pytester.makepyfile(TESTS)
-    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=8)
+    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=12)
 
 
 AT_IMPORT = """
-import asyncio, os, socket, urllib.request
-from urllib.parse import urlsplit
+import asyncio, os, urllib.request
 import httpx, pytest, requests
+from scheduler0_mock import Server
 
 URL = os.environ["SCHEDULER0_BASE_URL"]
 session = requests.Session()
 CLIENTS = {
     "a kept connection": lambda url: session.get(url, timeout=10),
+    "a kept connection of httpx": httpx.Client().get,
+    "a proxy": lambda url: requests.get(url, proxies={"http": os.environ["A_PROXY"]}, timeout=10),
     "requests": lambda url: requests.get(url, timeout=10),
     "urllib": lambda url: urllib.request.urlopen(url).close(),
     "httpx": httpx.get,
@@ -89,6 +107,7 @@ def of_production():
 
 def test_without_a_world(of_production):
     CLIENTS["a kept connection"](URL + "/allowed")
+    CLIENTS["a kept connection of httpx"](URL + "/allowed")
 
 @pytest.mark.parametrize("client", CLIENTS)
 def test_wrong(scheduler0_mock, client):
@@ -110,6 +129,23 @@ class TestACleanUp:
     def test_without_one(self):
         session.get(URL + "/allowed")
 
+def test_wrong_with_a_server_of_its_own():
+    with Server() as server:
+        server.world()
+        session.get(URL + "/leak")
+
+@pytest.fixture(scope="module", params=["mock", "real"])
+def target(request, scheduler0_mock_server):
+    return scheduler0_mock_server.world("shared").url if request.param == "mock" else URL
+
+@pytest.mark.parametrize("time", [1, 2])
+def test_a_shared_world_or_the_real_server(target, time):
+    if target == URL:
+        session.get(URL + "/allowed")
+    else:
+        with pytest.raises(pytest.fail.Exception):
+            session.get(URL + "/leak")
+
 def test_last_with_a_world(scheduler0_mock):
     pass
 """
@@ -118,12 +154,14 @@ def test_last_with_a_world(scheduler0_mock):
 @pytest.mark.parametrize("host, arguments", [("127.0.0.1", []), ("localhost", ["-n1"])])
 def test_a_client_from_before_the_world_cannot_reach_the_shells_server(pytester, monkeypatch, host, arguments):
     paths = []
-    with receiver(lambda request: (paths.append(request.path), request.reply())) as production:
+    production, proxy = (receiver(lambda request: (paths.append(request.path), request.reply())) for _ in range(2))
+    with production as production, proxy as proxy:
+        monkeypatch.setenv("A_PROXY", proxy.url)
         monkeypatch.setenv("SCHEDULER0_BASE_URL", production.url.replace("127.0.0.1", host))
         pytester.makepyfile(AT_IMPORT)
         result = pytester.runpytest_subprocess(*arguments)
-    assert paths == ["/allowed"] * 3
-    result.assert_outcomes(passed=4, failed=5, errors=1)
+    assert [path for path in paths if "/__admin/" not in path] == ["/allowed"] * 6
+    result.assert_outcomes(passed=8, failed=8, errors=1)
     assert "scheduler0_mock_environment" in result.stdout.str()
 
 

@@ -3,26 +3,21 @@
 A client that was built before the test, as at import, still has that URL. Python's audit events show its connections.
 """
 
+import _socket
+import os
+import re
 import sys
-from collections.abc import Iterator
 from contextlib import suppress
-from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
 
 from .. import observers
+from ..files import real_files
 
 __tracebackhide__ = True
-
-
-def guard(config: pytest.Config, url: str) -> None:
-    with suppress(ValueError):  # No client can reach such a URL.
-        parts = urlsplit(url)
-        if parts.hostname:
-            port = parts.port or (443 if parts.scheme == "https" else 80)
-            config.pluginmanager.register(_Guard(parts.hostname, port))
+_HOST_HEADER = re.compile(rb"[A-Z]+ \S+ HTTP/1\.[01](?:\r\n[^\r]+)*?\r\nHost: ([^\r]+)")
 
 
 def _address(host: object, port: object) -> tuple[str, str]:
@@ -30,58 +25,63 @@ def _address(host: object, port: object) -> tuple[str, str]:
     return "localhost" if name in ("127.0.0.1", "::1") else name, str(port)
 
 
-class _Guard:
-    def __init__(self, host: str, port: int) -> None:
-        self._address = _address(host, port)
-        self._has_world = False
-        #: It differs from `_has_world` only while a fixture is torn down.
-        self._is_on = False
+class ShellServer:
+    def __init__(self, url: str) -> None:
+        self._host, self._port, self._authority = "", 0, ""
+        with suppress(ValueError):  # No client can reach such a URL.
+            parts = urlsplit(url)
+            self._port = parts.port or (443 if parts.scheme == "https" else 80)
+            self._host, self._authority = parts.hostname or "", parts.netloc.rpartition("@")[2].lower()
+        self._address = _address(self._host, self._port)
         self._is_hooked = False
+        self.is_blocked = False
 
-    @pytest.hookimpl(hookwrapper=True)
-    def pytest_runtest_protocol(self) -> Iterator[None]:
-        yield
-        self._has_world = self._is_on = False
+    def block(self, is_blocked: bool) -> None:
+        if is_blocked and not self.is_blocked and self._host and not self._is_mock():
+            self._end_connections()
+            if not self._is_hooked:  # A hook cannot be removed, so a run without worlds gets none.
+                self._is_hooked = True
+                sys.addaudithook(self._audit)
+        self.is_blocked = is_blocked
 
-    @pytest.hookimpl(tryfirst=True)
-    def pytest_runtest_setup(self, item: pytest.Item) -> None:
-        if "scheduler0_mock_worlds" in getattr(item, "fixturenames", ()):
-            self.pytest_scheduler0_mock_world_ready()
+    def _is_mock(self) -> bool:
+        return self._address in {_address(*each) for each in tuple(observers.mock_addresses)}
 
-    def pytest_scheduler0_mock_world_ready(self) -> None:
-        self._has_world = self._is_on = True
-        if not self._is_hooked:  # A hook cannot be removed, so a run without worlds gets none.
-            self._is_hooked = True
-            sys.addaudithook(self._audit)
+    def _end_connections(self) -> None:
+        """A write to an open connection has no audit event. A pool opens a new one when it finds this one ended."""
+        with real_files():
+            for name in os.listdir("/dev/fd"):
+                with suppress(OSError):  # Most are no connected sockets.
+                    self._end_connection(int(name))
 
-    @pytest.hookimpl(hookwrapper=True)
-    def pytest_fixture_setup(self, request: pytest.FixtureRequest) -> Iterator[None]:
-        """A fixture of a wider scope ends after some other test, so it is guarded as it was at its set-up."""
-        had_world = self._has_world
-        yield
-        request.addfinalizer(partial(setattr, self, "_is_on", had_world))
-
-    def pytest_fixture_post_finalizer(self) -> None:
-        self._is_on = self._has_world
+    def _end_connection(self, descriptor: int) -> None:
+        was_blocking = os.get_blocking(descriptor)
+        connection = _socket.socket(fileno=descriptor)
+        try:
+            os.set_blocking(descriptor, was_blocking)  # A new object applies `socket.setdefaulttimeout`.
+            peer = connection.getpeername()
+            if peer[1:2] == (self._port,) and peer[0] in {each[4][0] for each in _socket.getaddrinfo(self._host, 0)}:
+                connection.shutdown(_socket.SHUT_RDWR)
+        finally:
+            connection.detach()
 
     def _audit(self, event: str, arguments: tuple[Any, ...]) -> None:
-        if not self._is_on:
+        if not self.is_blocked:
             return
         if event == "socket.getaddrinfo":
-            self._check(*arguments[:2])
-        elif event == "socket.connect" and isinstance(arguments[1], tuple):
-            self._check(*arguments[1][:2])
-        elif event == "http.client.send":  # The connection may be older than the test.
-            self._check(arguments[0].host, arguments[0].port)
-
-    def _check(self, host: object, port: object) -> None:
-        if _address(host, port) != self._address:
+            is_match = _address(*arguments[:2]) == self._address
+        elif event == "socket.connect":
+            is_match = isinstance(arguments[1], tuple) and _address(*arguments[1][:2]) == self._address
+        elif event == "http.client.send":  # Its connection may lead to a proxy.
+            header = _HOST_HEADER.match(arguments[1]) if isinstance(arguments[1], bytes) else None
+            is_match = header is not None and header[1].decode("latin-1").lower() == self._authority
+        else:
             return
-        if self._address not in {_address(*each) for each in tuple(observers.mock_addresses)}:
+        if is_match and not self._is_mock():
             # An application would catch an ordinary error, and try again or go on.
             pytest.fail(
-                f"this test has a world, so its request to {':'.join(self._address)} was stopped. That server is in "
-                "the shell's SCHEDULER0_BASE_URL, which a client has read too early, probably at import. To lead the "
-                "client to the mock, set scheduler0_mock_environment = true in pytest's ini file. If the test needs "
-                "that server, give the variable another name."
+                f"a request to {self._authority} was stopped, because this test or fixture works with a mock world, "
+                "and that server is the one in the shell's SCHEDULER0_BASE_URL. If the application reads that variable "
+                "at import, set scheduler0_mock_environment = true in pytest's ini file, which leads every test to the "
+                "mock. If the test needs that server, give the variable another name."
             )

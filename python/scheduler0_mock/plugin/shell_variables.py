@@ -1,23 +1,27 @@
 """In a test that has a world, the connection variables that came from the shell never lead to production."""
 
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from . import shell_server
+from .. import observers
 from .options import EXEC, environment_lines
+from .pytest_internals import fixture_definitions
+from .shell_server import ShellServer
 
 if TYPE_CHECKING:
     from ..world import World
 
-#: The values that fixtures see before and after the test's world. Nothing listens on port 0.
+#: The values that fixtures see before and after the test's world. Nothing listens on port 1; urllib3 reads 0 as 80.
 _NOWHERE = {
-    "SCHEDULER0_BASE_URL": "http://127.0.0.1:0/this-fixture-needs-scheduler0_mock_environment",
+    "SCHEDULER0_BASE_URL": "http://127.0.0.1:1/this-fixture-needs-scheduler0_mock_environment",
     "SCHEDULER0_ACCOUNT_ID": "0",
     **{f"SCHEDULER0_{name}": "no-world-yet" for name in ("API_KEY", "API_SECRET", "USERNAME", "PASSWORD")},
 }
+_FIXTURE = "scheduler0_mock_worlds"
 _WORKER_KEY = "scheduler0_mock_shell_variables"
 
 
@@ -31,9 +35,18 @@ def watch(config: pytest.Config) -> None:
 class _ShellVariables:
     def __init__(self, given: dict[str, str]) -> None:
         self._given = given
-        #: The values that this plugin has set last.
-        self._ours: dict[str, str] = {}
-        self._has_world = False
+        self._server = ShellServer("")
+        #: The names and values that this plugin has set. A fixture's `monkeypatch` may bring back any of them.
+        self._ours: set[tuple[str, str]] = set()
+        #: The values for the running test, and the names of its fixtures.
+        self._of_test: Mapping[str, str] = given
+        self._fixtures: Sequence[str] = ()
+        #: Whether the running test, or the wider fixture that is being set up, has taken a world from a `Server`.
+        self._has_taken_world = False
+        #: The names of the wider fixtures that have done so, until their teardown.
+        self._holding_worlds: set[str] = set()
+        #: The definitions of the fixtures that a test without a world uses.
+        self._of_shell: set[object] = set()
 
     @pytest.hookimpl(optionalhook=True)
     def pytest_configure_node(self, node: Any) -> None:
@@ -43,31 +56,81 @@ class _ShellVariables:
     def pytest_sessionstart(self, session: pytest.Session) -> None:
         if hasattr(session.config, "workerinput"):
             self._given = session.config.workerinput.get(_WORKER_KEY, {})
-        shell_server.guard(session.config, self._given.get("SCHEDULER0_BASE_URL", ""))
+        self._server = ShellServer(self._given.get("SCHEDULER0_BASE_URL", ""))
+
+    def pytest_collection_finish(self, session: pytest.Session) -> None:
+        for item in session.items:
+            if _FIXTURE not in getattr(item, "fixturenames", ()):
+                self._of_shell.update(*fixture_definitions(item).values())
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_runtest_protocol(self) -> Iterator[None]:
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(observers, "world_taken", self._note_taken_world)
+            yield
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
-        if "scheduler0_mock_worlds" in getattr(item, "fixturenames", ()):
-            self._set(_NOWHERE)
+        self._fixtures = getattr(item, "fixturenames", ())
+        self._of_test = _NOWHERE if _FIXTURE in self._fixtures else self._given
+        # A fixture that holds a world may be about to get another parameter, so it does not count yet.
+        self._set(self._of_test, is_blocked=self._of_test is _NOWHERE)
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_call(self) -> None:
+        self._follow_test()
 
     def pytest_scheduler0_mock_world_ready(self, name: str, world: "World") -> None:
-        if not (name and self._has_world):  # The main world takes over from one with a name.
-            self._set(world.environment)
-        self._has_world = True
+        if not name or self._of_test is _NOWHERE or self._of_test is self._given:  # The main world takes over.
+            self._of_test = world.environment
+        self._follow_test()
 
     def pytest_scheduler0_mock_world_finished(self) -> None:
-        self._has_world = False
-        self._set(_NOWHERE)
+        self._of_test = _NOWHERE
+        self._follow_test()
+
+    def _note_taken_world(self) -> None:
+        """The variables stay, because such a test has to connect its clients itself."""
+        self._has_taken_world = True
+        self._server.block(True)
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
+        """A fixture that outlives its test is treated alike at its set-up and teardown, in any order of the tests."""
+        if fixturedef.scope == "function":
+            self._follow_test()
+            yield
+            return
+        is_of_shell = fixturedef in self._of_shell or self._of_test is self._given
+        values = self._given if is_of_shell else _NOWHERE
+        self._set(values, is_blocked=not (is_of_shell and self._holding_worlds.isdisjoint(fixturedef.argnames)))
+        earlier, self._has_taken_world = self._has_taken_world, False
+        yield
+        if self._has_taken_world:
+            self._holding_worlds.add(fixturedef.argname)
+        self._has_taken_world = earlier
+        request.addfinalizer(partial(self._set, values, self._server.is_blocked))
+        self._follow_test()
+
+    def pytest_fixture_post_finalizer(self, fixturedef: Any) -> None:
+        if fixturedef.scope != "function":
+            self._holding_worlds.discard(fixturedef.argname)
+            self._follow_test()
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_teardown(self) -> Iterator[None]:
         yield
-        self._set(self._given)
+        self._of_test, self._fixtures, self._has_taken_world = self._given, (), False
+        self._follow_test()
 
-    def _set(self, values: Mapping[str, str]) -> None:
+    def _follow_test(self) -> None:
+        has_world = self._has_taken_world or not self._holding_worlds.isdisjoint(self._fixtures)
+        self._set(self._of_test, is_blocked=has_world or self._of_test is not self._given)
+
+    def _set(self, values: Mapping[str, str], is_blocked: bool) -> None:
         """A variable that a fixture has set stays as it is."""
-        self._ours = {
-            name: values[name] for name, given in self._given.items()
-            if os.environ.get(name) in (given, _NOWHERE[name], self._ours.get(name, given))
-        }
-        os.environ.update(self._ours)
+        self._server.block(is_blocked)
+        for name, given in self._given.items():
+            if os.environ.get(name) == given or (name, os.environ.get(name)) in self._ours:
+                os.environ[name] = values[name]
+                self._ours.add((name, values[name]))
