@@ -330,6 +330,25 @@ def test_due(scheduler0_mock, app):
     assert "\x1b" not in text and not [line for line in text.splitlines() if line.lstrip().startswith("::")]
 
 
+def test_an_assertion_that_an_error_handler_takes_counts_unless_it_is_a_validation(fails, no_options):
+    text = fails("""
+import flask, pytest
+
+@pytest.mark.parametrize("status", [400, 500])
+def test_due(scheduler0_mock, status):
+    def due():
+        assert False, f"no card for {status}"
+
+    app = flask.Flask("shop")
+    app.post("/due")(due)
+    app.errorhandler(Exception)(lambda error: ("sorry", status))
+    scheduler0_mock.deliver_to(app, "/due")
+    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+    scheduler0_mock.advance(days=1)
+""", passed=1, failed=1)
+    assert "failed in the webhook handler: AssertionError: no card for 500" in text
+
+
 def test_a_sessions_world_shows_only_the_exceptions_of_the_failed_test(fails):
     text = fails("""
 import pytest

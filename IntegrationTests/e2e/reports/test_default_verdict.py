@@ -72,6 +72,11 @@ def test_excused_in_a_shared_world(scheduler0_mock_server):
 def test_right_under_a_fault_in_a_shared_world(scheduler0_mock_server):
     test_right_under_a_fault(scheduler0_mock_server.world("faulty"))
 
+def test_wrong_after_an_earlier_tests_fault(scheduler0_mock_server):
+    world = scheduler0_mock_server.world("faulty")
+    world.end_faults()
+    world.advance(days=1)
+
 @pytest.mark.scheduler0_mock(strict=True)
 def test_wrong_in_strict_mode(scheduler0_mock):
     send(scheduler0_mock, "jobs", JOB)
@@ -101,7 +106,7 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     command = [*prefix, sys.executable, "-m", "pytest", "-q", "-rfE"]
     result = pytester.run(*command)
     failed = [line.split("::")[1].split()[0] for line in result.outlines if line.startswith(("FAILED", "ERROR"))]
-    assert len(failed) == 12 and all(name.startswith("test_wrong") for name in failed), failed
+    assert len(failed) == 13 and all(name.startswith("test_wrong") for name in failed), failed
     for name in (each[len("test_wrong["):-1] for each in failed if "[" in each):
         assert f'accept_difference="{name}"' in result.stdout.str()
     assert "AssertionError: assert 1 == 7" in result.stdout.str()

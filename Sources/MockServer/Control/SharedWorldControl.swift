@@ -15,6 +15,8 @@ enum SharedWorldControl {
         let strictMode = try StrictMode(options: options, environment)
         var reports = try context.worlds.statistics.unclaimed.take(
             context.call.body.has("worlds") ? worlds : [nil], checking: environment.api)
+        let named = worlds.compactMap { $0.flatMap(context.worlds.find) }
+        for world in context.call.body.has("worlds") ? named : context.worlds.loaded { world.reports.endSharedTest() }
         let failures = reports.flatMap { strictMode.failures(in: $0) }
         if !failures.isEmpty, !context.call.body.flag("expectsFailure") {
             context.worlds.statistics.liveReport.add(failures: failures)

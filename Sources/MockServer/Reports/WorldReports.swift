@@ -63,6 +63,9 @@ final class WorldReports: WorldObserver {
     /// Whether a fault has changed a webhook, which a correct handler may refuse by an assertion.
     var hasFaultyWebhook: Bool { test.withLock(\.hasFaultyWebhook) }
 
+    /// In a world that tests share, one test's fault must not excuse the assertions of the next.
+    func endSharedTest() { test.withLock { if !$0.hasBegun { $0.hasFaultyWebhook = false } } }
+
     func noteVerdict() { test.withLock { $0.hasVerdict = true } }
 
     private func noteFaults(of delivery: Delivery) {
@@ -79,8 +82,6 @@ final class WorldReports: WorldObserver {
     }
 
     func didReset(in turn: ObservedTurn) {
-        // A world that tests share is reset between them.
-        test.withLock { if !$0.hasBegun { $0.hasFaultyWebhook = false } }
         missingHandlers.forgetJobs()
         server.redirectedWrites.stopWaiting(in: world)
     }

@@ -183,6 +183,9 @@ final class Worlds: Sendable {
         return [.default] + names.filter { $0 != .default }.sorted()
     }
 
+    /// The worlds in memory.
+    var loaded: [ServedWorld] { registry.withLock { $0.places.values.compactMap(\.world) } }
+
     /// Deletes a world, and returns whether it did. The default world cannot be deleted.
     func drop(_ name: WorldName) async throws(WorldProblem) -> Bool {
         guard name != .default else { return false }
