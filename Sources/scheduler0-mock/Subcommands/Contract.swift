@@ -17,7 +17,7 @@ struct Contract: ParsableCommand {
             They give no login if --base-url names another server.
             With --har, --base-url selects the requests to check.
             By default the suite stays in the given account, sends no prompt, and creates no job on a single node. It \
-            lists the checks that it skipped. Against this mock it needs no option, and works in a temporary world.
+            lists the checks that it skipped. Against this mock it needs only a login, and works in a temporary world.
             Violations with the same cause are reported as one finding. Those in a baseline do not fail the run.
             Exit codes: 0 no violations, 1 violations, 2 nothing or no job could be checked, 130 interrupted.
             """)
