@@ -188,7 +188,7 @@ def test_undoing_a_reset_brings_back_the_logs(start, app):
     run("advance 1d")
     before = logs(world)
     assert all(before.values()), before
-    for line in ("reset", "reset", "undo"):
+    for line in ("reset", "reset"):
         run(line)
         assert not any(logs(world).values())
         world.call("GET", "deliveries/1", taken=(404,))["error"]
@@ -201,7 +201,15 @@ def test_undoing_a_reset_brings_back_the_logs(start, app):
     run("undo")
     assert logs(world)["deliveries/failed"] == before["deliveries/failed"]
     app.status = 200
-    assert run("resend --failed").count("succeeded") == len(before["deliveries/failed"])
+    run(f"resend {before['deliveries'][0]}")
+    app.status = 500
+    run("resend --failed", 1)
+    run("redo")
+    assert all(row["undone"] for row in world.call("GET", "deliveries")["deliveries"])
+    assert logs(world)["deliveries/failed"] == []
+    run("undo")
+    app.status = 200
+    assert run("resend --failed").count("succeeded") == len(before["deliveries/failed"]) - 1
     world.call("POST", "reset")
     assert not any(logs(world).values())
 

@@ -82,6 +82,16 @@ def test_the_series_before_a_reset_can_be_undone_after_a_restart(database):
         assert server.world().call("POST", "clock/undo", {"all": True})["clock"]["now"] == NOW
 
 
+def test_a_repeated_reset_keeps_the_way_back(database):
+    with Server(database=database, now=NOW) as server:
+        add_job(server.world(), "kept")
+        for _ in range(3):
+            server.world().call("POST", "seed/reload")
+    with Server(database=database) as server:
+        server.world().call("POST", "clock/undo", {})
+        assert jobs(server.world()) == ["kept"]
+
+
 @pytest.mark.parametrize("restarts", [False, True])
 def test_an_undone_reset_does_not_end_the_series(database, restarts):
     with Server(database=database, now=NOW) as server:

@@ -34,7 +34,7 @@ package enum StateControl {
         let world = request.world
         guard !world.awaitsSeed else { return try resetWorld(request) }
         try world.mustNotAdvance()
-        try world.undoably(isReset: true) { try world.resetToSeed() }
+        try world.resetUndoably()
         return ControlResponse.done
     }
 }

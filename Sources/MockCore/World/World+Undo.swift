@@ -17,8 +17,8 @@ extension World {
     /// Counts the moves, undos and redos.
     package var lastMoveNumber: Int { history.lastNumber }
 
-    /// Right after a reset, whether it has saved a copy.
-    package var isResetUndoable: Bool { history.moves.last?.isReset == true }
+    /// The number of the last move, if that is a reset.
+    package var undoableReset: Int? { history.moves.last.flatMap { $0.isReset ? $0.number : nil } }
 
     package func takeReversal() -> Reversal? { reversal.take() }
 
@@ -34,6 +34,16 @@ extension World {
             (history.undos, history.isSeriesOver) = ([], isReset)
         } before: {
             try change()
+        }
+    }
+
+    /// A repeated reset discards nothing, so its copy must not displace that of the first.
+    func resetUndoably() throws {
+        guard undoableReset != nil, isUntouched else { return try undoably(isReset: true) { try resetToSeed() } }
+        try record {
+            history.undos = []
+        } before: {
+            try resetToSeed()
         }
     }
 

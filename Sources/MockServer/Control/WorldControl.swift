@@ -51,8 +51,8 @@ enum WorldControl {
         for row in context.world.pending.rows where reversal.webhooks.contains(row.delivery.id) {
             context.world.deliveries.addAbandoned(row.delivery, after: row.waited, of: actor.webhooks)
         }
-        context.world.logResets.follow(reversal, in: actor.turn.observed)
-        context.world.deliveries.mark(reversal)
+        let reset = context.world.logResets.follow(reversal, in: actor.turn.observed)
+        context.world.deliveries.mark(reversal, after: reset)
         context.world.recorder.add(reversal, by: context.call, response, in: actor.turn.observed)
         return response
     }

@@ -10,7 +10,7 @@ protocol LogRow: Sendable {
 
 /// A position in a log: the ID of the last row before it, and the number of rows before it.
 struct LogPosition {
-    fileprivate var id: Int64 = 0
+    fileprivate(set) var id: Int64 = 0
     fileprivate var count = 0
 }
 

@@ -26,12 +26,14 @@ struct DeliveryLog: WorldObserver {
     }
 
     /// Marks the webhooks that an undo or a redo has taken back. Those that it has brought back lose their mark.
-    func mark(_ reversal: Reversal) {
+    ///
+    /// - Parameter reset: The last row before the reset that it crosses. Even a later resend is then taken back.
+    func mark(_ reversal: Reversal, after reset: Int64?) {
         for log in [rows, failed.rows] {
             log.changeAll { row in
                 if row.undoneBy == reversal.takenBack {
                     row.undoneBy = nil
-                } else if row.undoneBy == nil, reversal.webhooks.contains(row.delivery.id) {
+                } else if row.undoneBy == nil, reversal.webhooks.contains(row.delivery.id) || row.id > reset ?? .max {
                     row.undoneBy = reversal.number
                 }
             }

@@ -22,7 +22,10 @@ final class LogResets: WorldObserver {
     }
 
     func didReset(in turn: ObservedTurn) {
-        if turn.world.isResetUndoable { return show(View(), asMove: turn.world.lastMoveNumber, in: turn) }
+        if let move = turn.world.undoableReset {
+            _ = show(View(), asMove: move, in: turn)
+            return
+        }
         requests.rows.clear()
         deliveries.rows.clear()
         deliveries.failed.clear()
@@ -31,12 +34,15 @@ final class LogResets: WorldObserver {
     }
 
     /// After the undo or the redo of a reset, shows the logs as they were before what it has taken back.
-    func follow(_ reversal: Reversal, in turn: ObservedTurn) {
-        guard let view = earlier.withLock({ $0[reversal.takenBack] }) else { return }
-        show(view, asMove: reversal.number, in: turn)
+    /// Returns the ID of the last delivery before that reset.
+    func follow(_ reversal: Reversal, in turn: ObservedTurn) -> Int64? {
+        guard let view = earlier.withLock({ $0[reversal.takenBack] }) else { return nil }
+        let before = show(view, asMove: reversal.number, in: turn)
+        return [view, before].compactMap(\.deliveries?.id).max()
     }
 
-    private func show(_ view: View, asMove number: Int, in turn: ObservedTurn) {
+    /// Returns the previous view. A repeated reset has the number of the first, and keeps the view before that.
+    private func show(_ view: View, asMove number: Int, in turn: ObservedTurn) -> View {
         let before = View(
             requests: requests.rows.start(at: view.requests), deliveries: deliveries.rows.start(at: view.deliveries),
             failedWebhooks: deliveries.failed.rows.start(at: view.failedWebhooks),
@@ -44,7 +50,8 @@ final class LogResets: WorldObserver {
         let gone = earlier.withLock { Array($0.keys) }.filter { !turn.world.hasCopy($0) }
         earlier.withLock { earlier in
             for each in gone { earlier[each] = nil }
-            earlier[number] = before
+            earlier[number] = earlier[number] ?? before
         }
+        return before
     }
 }
