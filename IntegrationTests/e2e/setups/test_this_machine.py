@@ -52,7 +52,12 @@ def shared():
 
 class TestAWiderFixture:
     def test_it_leads_nowhere(self, shared, scheduler0_mock):
-        assert shared[0].startswith("http://127.0.0.1:1/") and shared[1] != "hush" and url() == scheduler0_mock.url
+        assert shared[0].startswith("http://127.0.0.1:1/") and shared[1] == "api-secret"
+        assert url() == scheduler0_mock.url
+
+    @pytest.mark.skipif(True, reason="so it does not share the fixture")
+    def test_skipped(self, shared):
+        pass
 
 def test_a_variable_that_the_test_sets(monkeypatch, scheduler0_mock):
     monkeypatch.setenv("SCHEDULER0_BASE_URL", "own")
@@ -80,11 +85,12 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
     monkeypatch.setenv("SCHEDULER0_API_SECRET", "hush")
     pytester.makeconftest("import os\nos.environ['SCHEDULER0_ACCOUNT_ID'] = 'of conftest'")
     pytester.makepyfile(TESTS)
-    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=12)
+    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=12, skipped=1)
 
 
 AT_IMPORT = """
 import asyncio, os, urllib.request
+from concurrent.futures import ThreadPoolExecutor
 import httpx, pytest, requests
 from scheduler0_mock import Server
 
@@ -146,8 +152,11 @@ def test_a_shared_world_or_the_real_server(target, time):
         with pytest.raises(pytest.fail.Exception):
             session.get(URL + "/leak")
 
-def test_last_with_a_world(scheduler0_mock):
-    pass
+background = ThreadPoolExecutor(1)
+background.submit(print).result()
+
+def test_an_older_thread_gets_an_ordinary_error(scheduler0_mock):
+    assert isinstance(background.submit(session.get, URL + "/leak").exception(), requests.ConnectionError)
 """
 
 

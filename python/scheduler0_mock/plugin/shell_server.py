@@ -7,6 +7,7 @@ import _socket
 import os
 import re
 import sys
+import threading
 from contextlib import suppress
 from typing import Any
 from urllib.parse import urlsplit
@@ -34,11 +35,13 @@ class ShellServer:
             self._host, self._authority = parts.hostname or "", parts.netloc.rpartition("@")[2].lower()
         self._address = _address(self._host, self._port)
         self._is_hooked = False
+        self._older_threads: set[threading.Thread] = set()
         self.is_blocked = False
 
     def block(self, is_blocked: bool) -> None:
         if is_blocked and not self.is_blocked and self._host and not self._is_mock():
             self._end_connections()
+            self._older_threads = set(threading.enumerate()) - {threading.current_thread()}
             if not self._is_hooked:  # A hook cannot be removed, so a run without worlds gets none.
                 self._is_hooked = True
                 sys.addaudithook(self._audit)
@@ -78,10 +81,15 @@ class ShellServer:
         else:
             return
         if is_match and not self._is_mock():
-            # An application would catch an ordinary error, and try again or go on.
-            pytest.fail(
-                f"a request to {self._authority} was stopped, because this test or fixture works with a mock world, "
-                "and that server is the one in the shell's SCHEDULER0_BASE_URL. If the application reads that variable "
-                "at import, set scheduler0_mock_environment = true in pytest's ini file, which leads every test to the "
-                "mock. If the test needs that server, give the variable another name."
-            )
+            self._refuse()
+
+    def _refuse(self) -> None:
+        message = (
+            f"a request to {self._authority} was stopped, because this test or fixture works with a mock world, "
+            "and that server is the one in the shell's SCHEDULER0_BASE_URL. If the application reads that variable "
+            "at import, set scheduler0_mock_environment = true in pytest's ini file, which leads every test to the "
+            "mock. If the test needs that server, give the variable another name."
+        )
+        if threading.current_thread() in self._older_threads:  # It may serve other tests, so it has to survive.
+            raise ConnectionRefusedError(message)
+        pytest.fail(message)  # An application would catch an ordinary error, and try again or go on.

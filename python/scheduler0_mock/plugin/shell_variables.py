@@ -15,11 +15,12 @@ from .shell_server import ShellServer
 if TYPE_CHECKING:
     from ..world import World
 
-#: The values that fixtures see before and after the test's world. Nothing listens on port 1; urllib3 reads 0 as 80.
+_URL = "SCHEDULER0_BASE_URL"
+#: What fixtures see before and after the test's world: the sample login, and a port on which nothing listens.
 _NOWHERE = {
-    "SCHEDULER0_BASE_URL": "http://127.0.0.1:1/this-fixture-needs-scheduler0_mock_environment",
-    "SCHEDULER0_ACCOUNT_ID": "0",
-    **{f"SCHEDULER0_{name}": "no-world-yet" for name in ("API_KEY", "API_SECRET", "USERNAME", "PASSWORD")},
+    _URL: "http://127.0.0.1:1/this-fixture-needs-scheduler0_mock-or-scheduler0_mock_environment",
+    "SCHEDULER0_ACCOUNT_ID": "123", "SCHEDULER0_API_KEY": "api-key", "SCHEDULER0_API_SECRET": "api-secret",
+    "SCHEDULER0_USERNAME": "username", "SCHEDULER0_PASSWORD": "password",
 }
 _FIXTURE = "scheduler0_mock_worlds"
 _WORKER_KEY = "scheduler0_mock_shell_variables"
@@ -30,6 +31,12 @@ def watch(config: pytest.Config) -> None:
     given = {name: os.environ[name] for name in _NOWHERE if os.environ.get(name)}
     if given and not config.stash[EXEC] and not environment_lines(config):
         config.pluginmanager.register(_ShellVariables(given))
+
+
+def _is_skipped(item: pytest.Item) -> bool:
+    """A condition in a string is not known yet."""
+    conditions = [each for marker in item.iter_markers("skipif") for each in marker.args]
+    return bool(item.get_closest_marker("skip")) or any(each is True for each in conditions)
 
 
 class _ShellVariables:
@@ -56,11 +63,11 @@ class _ShellVariables:
     def pytest_sessionstart(self, session: pytest.Session) -> None:
         if hasattr(session.config, "workerinput"):
             self._given = session.config.workerinput.get(_WORKER_KEY, {})
-        self._server = ShellServer(self._given.get("SCHEDULER0_BASE_URL", ""))
+        self._server = ShellServer(self._given.get(_URL, ""))
 
     def pytest_collection_finish(self, session: pytest.Session) -> None:
         for item in session.items:
-            if _FIXTURE not in getattr(item, "fixturenames", ()):
+            if _FIXTURE not in getattr(item, "fixturenames", ()) and not _is_skipped(item):
                 self._of_shell.update(*fixture_definitions(item).values())
 
     @pytest.hookimpl(hookwrapper=True)
@@ -128,9 +135,14 @@ class _ShellVariables:
         self._set(self._of_test, is_blocked=has_world or self._of_test is not self._given)
 
     def _set(self, values: Mapping[str, str], is_blocked: bool) -> None:
-        """A variable that a fixture has set stays as it is."""
+        """A variable that a fixture has set stays as it is. If that is the URL, so does the login."""
         self._server.block(is_blocked)
-        for name, given in self._given.items():
-            if os.environ.get(name) == given or (name, os.environ.get(name)) in self._ours:
-                os.environ[name] = values[name]
-                self._ours.add((name, values[name]))
+        if _URL in self._given and _URL in os.environ and not self._is_ours(_URL):
+            return
+        for name in filter(self._is_ours, self._given):
+            os.environ[name] = values[name]
+            self._ours.add((name, values[name]))
+
+    def _is_ours(self, name: str) -> bool:
+        value = os.environ.get(name)
+        return value == self._given[name] or (name, value) in self._ours
