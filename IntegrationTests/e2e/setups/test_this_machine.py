@@ -64,6 +64,13 @@ def test_a_variable_that_the_test_sets(monkeypatch, scheduler0_mock):
 
 test_afterwards = test_without_a_world
 
+@pytest.fixture
+def sample_login(monkeypatch):
+    monkeypatch.setenv("SCHEDULER0_API_SECRET", "api-secret")
+
+def test_a_fixture_sets_the_value_that_a_world_had(sample_login):
+    assert os.environ["SCHEDULER0_API_SECRET"] == "api-secret"
+
 @pytest.fixture(scope="module")
 def of_both():
     yield url()
@@ -85,7 +92,7 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
     monkeypatch.setenv("SCHEDULER0_API_SECRET", "hush")
     pytester.makeconftest("import os\nos.environ['SCHEDULER0_ACCOUNT_ID'] = 'of conftest'")
     pytester.makepyfile(TESTS)
-    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=12, skipped=1)
+    pytester.runpytest_subprocess(*arguments).assert_outcomes(passed=13, skipped=1)
 
 
 AT_IMPORT = """

@@ -43,8 +43,8 @@ class _ShellVariables:
     def __init__(self, given: dict[str, str]) -> None:
         self._given = given
         self._server = ShellServer("")
-        #: The names and values that this plugin has set. A fixture's `monkeypatch` may bring back any of them.
-        self._ours: set[tuple[str, str]] = set()
+        #: What this plugin has set each variable to since it had the shell's value. A `monkeypatch` may restore any.
+        self._ours: dict[str, set[str]] = {name: set() for name in _NOWHERE}
         #: The values for the running test, and the names of its fixtures.
         self._of_test: Mapping[str, str] = given
         self._fixtures: Sequence[str] = ()
@@ -141,8 +141,7 @@ class _ShellVariables:
             return
         for name in filter(self._is_ours, self._given):
             os.environ[name] = values[name]
-            self._ours.add((name, values[name]))
+            self._ours[name] = set() if values is self._given else {*self._ours[name], values[name]}
 
     def _is_ours(self, name: str) -> bool:
-        value = os.environ.get(name)
-        return value == self._given[name] or (name, value) in self._ours
+        return os.environ.get(name) in {self._given[name], *self._ours[name]}
