@@ -191,7 +191,7 @@ def test_undoing_a_reset_brings_back_the_logs(start, app):
     for line in ("reset", "reset"):
         run(line)
         assert not any(logs(world).values())
-        world.call("GET", "deliveries/1", taken=(404,))["error"]
+        assert "error" in world.call("GET", "deliveries/1", taken=(404,))
     run("undo")
     assert logs(world) == before
     run("redo")
