@@ -6,6 +6,7 @@ import signal
 import sqlite3
 import subprocess
 import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import requests
@@ -214,28 +215,58 @@ def test_undoing_a_reset_brings_back_the_logs(start, app):
     assert not any(logs(world).values())
 
 
+def recorded_steps(world, cli, tmp_path):
+    """Returns the steps of the world's recording as text, after checking that it replays."""
+    text = json.dumps(world.call("GET", "recording"))
+    (tmp_path / "bug.json").write_text(text)
+    assert "every response matches" in (replayed := cli("replay", "bug.json").stdout), replayed
+    return json.dumps(json.loads(text)["steps"])
+
+
 @pytest.mark.parametrize("edits_seed", [False, True])
-def test_undoing_a_reset_brings_back_the_recording_of_the_same_seed(start, cli, tmp_path, edits_seed):
+def test_undoing_a_reset_brings_back_the_recording(start, cli, tmp_path, edits_seed):
     _, world, run = start(now=NOW)
-
-    def saved():
-        text = json.dumps(world.call("GET", "recording"))
-        (tmp_path / "bug.json").write_text(text)
-        assert "every response matches" in cli("replay", "bug.json").stdout
-        return "the-bug" in json.dumps(json.loads(text)["steps"])
-
     api(world, "GET", "/api/v1/jobs?note=the-bug")
     run("advance 1d")
     if edits_seed:
-        (tmp_path / "seed.json").write_text(json.dumps({"extends": "quickstart", "jobs": JOBS[:1]}))
-    for line in ("reset", "advance 1d", "reset", "undo", "undo"):
+        jobs = [{**JOB, "data": json.dumps({"password": "open-sesame"})}]
+        (tmp_path / "seed.json").write_text(json.dumps({"extends": "quickstart", "jobs": jobs}))
+    for line in ("reset", "advance 1d", "reset", "undo", "undo", "undo", "resend 1", "advance 1d"):
         run(line)
         api(world, "GET", "/api/v1/jobs")
-    run("undo")
-    run("advance 1d")
-    assert saved() != edits_seed
+    world.call("POST", "reset")
+    api(world, "GET", "/api/v1/jobs")
+    steps = recorded_steps(world, cli, tmp_path)
+    assert "the-bug" in steps and "open-sesame" not in steps
     run("reset")
-    assert not saved()
+    assert "the-bug" not in recorded_steps(world, cli, tmp_path)
+
+
+@pytest.mark.parametrize("waits", [True, False], ids=["for a webhook", "for nothing"])
+def test_undoing_a_reset_that_ended_an_advance_brings_back_the_recording(start, app, cli, tmp_path, waits):
+    _, world, run = start(now=NOW)
+    api(world, "GET", "/api/v1/jobs?note=the-bug")
+    has_arrived, may_respond = threading.Event(), threading.Event()
+    app.work = lambda: (has_arrived.set(), may_respond.wait(30))
+    if not waits:
+        world.settings(deliveries="simulated", execution_quota="unlimited")
+        world.call("POST", "jobs", {"executorId": 456, "spec": "*/30 * * * * *"})
+
+    def has_moved():  # Without the header this read would be a step, which races with the advance.
+        clock = requests.get(f"{world.url}/__admin/clock", headers={"X-Mock-Viewer": "test"}, timeout=30)
+        return clock.json()["now"] != NOW
+
+    with ThreadPoolExecutor() as pool:
+        advance = pool.submit(world.call, "POST", "clock/advance", {"by": "300d"})
+        while not (has_arrived.is_set() if waits else has_moved()):
+            assert not advance.done()
+        world.call("POST", "seed/reload")
+        assert "cutShort" in advance.result()
+    may_respond.set()
+    for line in ("undo", "advance 1h"):
+        run(line)
+        api(world, "GET", "/api/v1/jobs")
+    assert "the-bug" in recorded_steps(world, cli, tmp_path)
 
 
 @pytest.mark.parametrize("line", ["clock freeze 2030-01-01", "reset", "undo"])

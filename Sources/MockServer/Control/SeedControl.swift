@@ -5,22 +5,44 @@ import WireJSON
 /// `POST /__admin/seed/reload`: a reset that first reads the seed file again, and that an undo takes back.
 enum SeedControl {
     static func reload(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        let path = actor.turn.world.options.seedPath
+        let world = actor.turn.world
+        let earlier = world.options.seed
+        let given = context.call.body.json["seed"]
+        let path = given == .none ? world.options.seedPath : nil
         let isReadable = path.map(InputFile.isRegular) ?? false
         do {
-            let isAdvancing = actor.turn.world.isAdvancing
             var warnings: [String] = []
-            if let path, isReadable { warnings = try replaceSeed(of: actor.turn.world, from: SeedFile(path: path)) }
+            if let given { try replaceSeed(of: world, with: given) }
+            if let path, isReadable { warnings = try replaceSeed(of: world, from: SeedFile(path: path)) }
+            let step = repetition(of: context.call, newSeed: world.options.seed == earlier ? nil : world.options.seed)
+            while world.isAdvancing {
+                // As a step of its own, it ends the advance of a replay at the same point.
+                let end = try ControlDocument.builtIn.call("DELETE", "/clock/advance", validBody: nil)
+                _ = try await ControlTable.operation(of: end).run(end, in: context.world)
+            }
             let call = try ControlDocument.builtIn.call("POST", "/reset", validBody: nil)
             let reset = WorldCall(call: call, properties: context.properties, world: context.world)
-            let response = await WorldControl.reset(by: StateControl.resetUndoably, reset, actor)
+            let response = await WorldControl.runInCore(StateControl.resetUndoably, reset, actor)
             guard response.status < 400 else { return response }
-            // A replay reads no file, and cannot end an advance at the same instant.
-            let step = (HTTPRequest(method: "POST", path: context.call.path), done(nil, isReadable: false))
-            context.world.recorder.startOver(after: isAdvancing ? nil : step, in: actor.turn.observed)
+            context.world.recorder.startOver(after: (step, done(nil, isReadable: false)), in: actor.turn.observed)
             return done(path, isReadable: isReadable, warnings: warnings)
         } catch {
             return .control(error: error)
+        }
+    }
+
+    /// The request that has the same effect in a replay, which reads no file.
+    private static func repetition(of call: ControlCall, newSeed: WorldOptions.Seed?) -> HTTPRequest {
+        var request = HTTPRequest(method: "POST", path: call.path)
+        if case .document(let seed, _)? = newSeed {
+            request.body = JSON.object(["seed": seed]).serialized(escapingHTML: false)
+        }
+        return request
+    }
+
+    private static func replaceSeed(of world: World, with seed: JSON) throws(ControlError) {
+        do { _ = try world.replaceSeed(with: .document(seed, name: "seed")) } catch {
+            throw ControlError(status: 422, error: "\(error)", hint: "nothing was changed")
         }
     }
 

@@ -22,14 +22,8 @@ enum WorldControl {
     }
 
     static func reset(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        await reset(by: StateControl.resetWorld, context, actor)
-    }
-
-    static func reset(by run: @escaping ControlHandler, _ context: WorldCall, _ actor: isolated WorldActor) async
-        -> HTTPResponse
-    {
         while actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
-        return await runInCore(run, context, actor)
+        return await runInCore(StateControl.resetWorld, context, actor)
     }
 
     static func undo(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {

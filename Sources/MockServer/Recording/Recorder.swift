@@ -197,7 +197,7 @@ final class Recorder: Clearable, WorldObserver {
 
     /// Begins a new recording of a world that has just been reset.
     ///
-    /// - Parameter reset: The reset as a step, if a replay can repeat it. Its undo then restores the earlier steps.
+    /// - Parameter reset: An undoable reset as a step. Its undo then restores the earlier steps.
     func startOver(after reset: (call: HTTPRequest, response: HTTPResponse)? = nil, in turn: ObservedTurn) {
         guard isEnabled else { return }
         if let reset { complete(append(.request(.control, reset.call), in: turn), with: reset.response, in: turn) }
@@ -208,13 +208,10 @@ final class Recorder: Clearable, WorldObserver {
         let lastMove = turn.world.lastMoveNumber
         contents.withLock { contents in
             let longer = contents.longer ?? (contents.window, contents.lastMoveBeforeCheckpoint)
-            // A recording holds only one seed.
-            let goesOn =
-                reset != nil && longer.window.seed == start.options.seed && !longer.window.isIncomplete
-                && contents.open.values.allSatisfy(\.kind.isRead)
+            let goesOn = reset != nil && !longer.window.isIncomplete
             contents = Contents(
-                window: RecordingWindow(start, beside: longer.window), lastMoveBeforeCheckpoint: lastMove,
-                longer: goesOn ? longer : nil)
+                window: RecordingWindow(start, beside: longer.window), open: goesOn ? contents.open : [:],
+                lastMoveBeforeCheckpoint: lastMove, longer: goesOn ? longer : nil)
         }
     }
 

@@ -29,7 +29,6 @@ struct RecordingWindow {
         (held, nextOrder) = (start, other?.nextOrder ?? 0)
     }
 
-    var seed: WorldOptions.Seed { held.options.seed }
     var isIncomplete: Bool { held.incomplete != nil }
     var needsCheckpoint: Bool { isIncomplete || bytes - (mark?.bytes ?? 0) >= Self.intervalBytes }
 
@@ -61,12 +60,12 @@ struct RecordingWindow {
     }
 
     mutating func complete(_ step: Int, with delivered: Delivered, wall: Instant) {
+        defer { nextOrder += 1 }
         guard reserve(delivered.body.capacity), let index = held.steps.lastIndex(where: { $0.order == step }) else {
             return
         }
         held.steps[index].response = .init(
             order: nextOrder, wall: wall, outcome: delivered.outcome, body: delivered.body)
-        nextOrder += 1
     }
 
     /// - Parameter start: A recording that begins now. It may have one step: the rest of the advance under way.

@@ -3,6 +3,7 @@ import MockCore
 import OpenAPIContract
 import SweepPlanner
 import Synchronization
+import WireJSON
 
 /// Repeats the steps of a recording in the default world, and compares the responses. It runs in that world's actor, so
 /// that it sees the world only between two turns.
@@ -43,7 +44,7 @@ struct Replayer {
 
     private mutating func replay(count: Int, _ actor: isolated WorldActor) async -> ReplayVerdict {
         actor.moves.timesOutWorkers = false
-        defer { actor.moves.timesOutWorkers = true }
+        defer { (actor.moves.timesOutWorkers, actor.moves.recordedEnd) = (true, nil) }
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
             events.append((step.order, index, nil))
@@ -90,6 +91,8 @@ struct Replayer {
                 for call in substitutes { _ = await Self.repeatRequest(call, to: .control, router, world) }
                 return
             }
+            let advances = call.method == "POST" && call.path == "/clock/advance" && !actor.turn.world.isAdvancing
+            if advances { actor.moves.recordedEnd = recording.earlyEnd(ofAdvance: index) }
             let begun = client.requestsBegun
             let pending = PendingRequest()
             let task = Task { [router, world] in
@@ -98,6 +101,7 @@ struct Replayer {
             }
             requests[index] = (pending, task)
             await wait(actor) { $0.client.requestsBegun != begun || pending.isDone }
+            if advances, actor.moves.recordedEnd != nil { await wait(actor) { $0.isAtRest(actor) } }
         }
         latest = index
     }
@@ -211,6 +215,15 @@ struct Replayer {
 }
 
 extension Recording {
+    /// Where an advance was cut short, unless it sent a webhook. The steps of those hold it back by themselves.
+    fileprivate func earlyEnd(ofAdvance index: Int) -> (now: JSON?, fired: JSON?)? {
+        guard let response = steps[index].response, let result = try? JSON.parse(response.body),
+            result["cutShort"] == true, !steps[index].isContinued,
+            !steps[index...].prefix(while: { $0.order < response.order }).contains(where: \.action.isWebhook)
+        else { return nil }
+        return (result["to"], result["fired"])
+    }
+
     /// Says whether a world's name in the URL of a webhook for a sink was an alias of the recorded world. A recording
     /// has no aliases, but each webhook that has left the world is one of its steps.
     var isAlias: @Sendable (String, Delivery.ID) -> Bool {

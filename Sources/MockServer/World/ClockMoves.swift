@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import WireJSON
 
 /// Runs the requests that move one world's clock one at a time. Under a frozen clock, each first waits for pending
 /// deliveries. Other requests are served meanwhile. It lives inside the world's actor.
@@ -12,6 +13,8 @@ final class ClockMoves {
     let gate = RequestGate()
     /// A replay switches this off, because its recording says when workers timed out.
     var timesOutWorkers = true
+    /// Where a recorded advance was ended while it waited for nothing. Its replay waits there to be ended.
+    var recordedEnd: (now: JSON?, fired: JSON?)?
 
     private let world: World
     private var lastTicket = 0
@@ -112,6 +115,10 @@ final class ClockMoves {
     private func advance(_ ticket: Ticket, in actor: isolated WorldActor) async -> HTTPResponse {
         var turnBegan = ContinuousClock.now
         while goesOn(ticket) {
+            if let recordedEnd, let at = world.advanceProgress, (at["now"], at["fired"]) == recordedEnd {
+                await sleep()
+                continue
+            }
             switch actor.stepAdvance() {
             case .deliveries where world.standsForDeliveries:
                 await awaitDeliveries(ticket)
