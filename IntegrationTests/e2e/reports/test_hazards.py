@@ -7,6 +7,7 @@ import requests
 from support.checkout import ROOT
 from support.login import LOGIN
 from support.raw_world import OPERATOR, RawWorld
+from support.receivers import receiver
 
 DOCUMENT = json.loads((ROOT / "openapi.json").read_text())
 OLD = [
@@ -114,6 +115,35 @@ def test_a_missing_handler_behind_a_redirect_names_it(world):
     RawWorld(world.url).job("0 0 9 * * *")
     world.advance(days=1)
     assert "405 from POST /due, after a redirect that was followed with GET" in str(hazards(world))
+
+
+@pytest.mark.parametrize(
+    "status, location, is_missing",
+    [
+        (302, "/accounts/login/", True),
+        (303, "/users/Sign_In?locale=en", True),
+        (307, "/api/auth/signin", True),
+        (302, "/welcome?next=%2Fdue%3Fshop%3D1", True),
+        (301, "/due/", True),
+        (308, "/due/", False),
+        (302, "/due?done=1", False),
+        (303, "/orders/7", False),
+        (302, "/logins/7?next=/orders", False),
+        (302, "/protected", False),
+    ],
+)
+def test_a_redirect_that_keeps_the_webhook_from_its_handler(world, status, location, is_missing):
+    redirects = {"/due?shop=1": (status, location), "/protected": (302, "/login")}
+
+    def respond(request):
+        code, target = redirects.get(request.path, (200, ""))
+        request.reply(code, headers={"Location": target})
+
+    with receiver(respond) as application:
+        world.deliver_to(application.url, "/due?shop=1")
+        RawWorld(world.url).job("0 0 9 * * *")
+        assert world.advance(days=2).succeeded == 2
+    assert list(hazards(world)) == [f"missing-handler POST /due {status}"] * is_missing
 
 
 def test_the_sweep_of_a_command_names_the_hazards_of_its_passing_run(cli):
