@@ -80,7 +80,8 @@ import WireJSON
         let test = try world()
         let response = test.call("GET", "/executors/99")
         #expect(response.status == 200 && test.differences == [])
-        #expect(response.headers.first { $0.name == "X-Mock-Quirks" }?.value == "unknown-executor-is-zero")
+        let names = response.headers.first { $0.name == "X-Mock-Quirks" }?.value
+        #expect(names == "zero-dates, unknown-executor-is-zero")
     }
 
     private static let job: JSONObject = [

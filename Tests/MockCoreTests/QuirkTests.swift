@@ -30,8 +30,7 @@ import WireJSON
             #expect(reproduced.contains(quirk.name) == quirk.facts.isReported)
         }
         #expect(documented.world.triggeredQuirks == [])
-        // The failure report finds these two in the responses.
-        if ![.zeroDates, .lastExecutionUnset].contains(quirk) { #expect(real.world.triggeredQuirks == [quirk]) }
+        #expect(real.world.triggeredQuirks == [quirk])
     }
 
     @Test func aPortableClientGetsNoDifferences() throws {

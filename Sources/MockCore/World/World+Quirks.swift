@@ -2,6 +2,4 @@ extension World {
     /// The quirks that are on and have changed a response or a run since the last reset, in the order in which they
     /// were first triggered.
     package var triggeredQuirks: [Quirk] { shared.differences.triggeredQuirks }
-
-    package func isOn(_ quirk: Quirk) -> Bool { shared.quirks.contains(quirk) }
 }

@@ -29,7 +29,9 @@ extension World {
     private func notingDifferences(of request: APIRequest, _ serve: () -> HandlerResult) -> HandlerResult {
         shared.differences.beginRequest()
         switch serve() {
-        case .response(let response): return .response(shared.differences.mark(response, to: request.call))
+        case .response(let response):
+            if request.api == scheduler0.name { shared.differences.markUnsetDates(in: response, of: shared.quirks) }
+            return .response(shared.differences.mark(response, to: request.call))
         case .webhook(var webhook):
             // The status is 200 whatever becomes of the webhook, and other requests are handled in the meantime.
             let marks = shared.differences.mark(HTTPResponse(status: 200, body: .empty), to: request.call)

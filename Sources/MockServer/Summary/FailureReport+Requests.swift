@@ -83,17 +83,9 @@ extension FailureReport {
 
     private func lines(of quirk: Quirk) -> [String] { ["  \(quirk.explanation)"] + details([quirk.facts.instead]) }
 
-    /// The core does not record the quirks of unset dates, because it checks them for every response. They are found in
-    /// the response bodies instead.
     var quirks: [String] {
-        let shown = facts.dateQuirks.filter { quirk in
-            let field = quirk == .lastExecutionUnset ? "\"lastExecutionDate\":" : ""
-            let unset = Array("\(field)\"0001-01-01T00:00:00Z\"".utf8)
-            return requests.contains { $0.row.responseBody.firstRange(of: unset) != nil }
-        }
-        let triggered = facts.triggeredQuirks + shown.filter { !facts.triggeredQuirks.contains($0) }
-        let items = triggered.filter { !quirksOfLastResponse.contains($0) }.sorted { $0.consequence < $1.consequence }
-            .map(lines)
+        let others = facts.triggeredQuirks.filter { !quirksOfLastResponse.contains($0) }
+        let items = others.sorted { $0.consequence < $1.consequence }.map(lines)
         return section("quirks of the real server that the test met:", items, limit: items.count)
     }
 

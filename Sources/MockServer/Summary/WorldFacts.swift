@@ -17,9 +17,6 @@ struct WorldFacts: Sendable {
     let unsentWebhookNotices: [String]
     let workerNotices: [String]
     let triggeredQuirks: [Quirk]
-    /// The active quirks about unset dates. They affect nearly every response, so `triggeredQuirks` does not track
-    /// them.
-    let dateQuirks: [Quirk]
 
     init(_ turn: WorldTurn, host: String?) {
         let world = turn.world
@@ -38,6 +35,5 @@ struct WorldFacts: Sendable {
         unsentWebhookNotices = world.unsentWebhookNotices
         workerNotices = world.workerNotices
         triggeredQuirks = world.triggeredQuirks
-        dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { world.isOn($0) }
     }
 }

@@ -42,9 +42,8 @@ struct DifferenceList: ParsableCommand {
         ordered by what the default profile does about each.
 
         A quirk that the mock reproduces is named in the header `X-Mock-Quirks`, once in the log, and in a failed test's
-        report. Only the unset dates of `zero-dates` and `last-execution-unset` are in no header. Any other quirk that
-        would have changed the outcome is a *difference*. It is named in `X-Mock-Differs`, in
-        `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
+        report. Any other quirk that would have changed the outcome is a *difference*. It is named in `X-Mock-Differs`,
+        in `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
 
         The mock cannot see that you follow some advice, such as making a receiver idempotent.
         [Accept the difference](reports.md#accept-a-finding) then. `--quirk NAME` and `--no-quirk NAME` switch one quirk

@@ -1,0 +1,31 @@
+import WireJSON
+
+extension Differences {
+    /// Marks the quirks of unset dates that show in a response. Many rules write such dates, so they are found here.
+    func markUnsetDates(in response: HTTPResponse, of quirks: Set<Quirk>) {
+        guard case .json(let body) = response.body else { return }
+        let unset = JSON.string(WrittenDate.unset)
+        let earlier = exchange(&quirksOfRequest, with: [])
+        if quirks.contains(.zeroDates), body.hasField(where: { $1 == unset }) { markTriggered(.zeroDates, of: quirks) }
+        if quirks.contains(.lastExecutionUnset),
+            body.hasField(where: { $0 == "lastExecutionDate" && ($1 == unset || $1.isNull) })
+        {
+            markTriggered(.lastExecutionUnset, of: quirks)
+        }
+        // A failure report begins with the last quirk, and these are the least likely cause.
+        quirksOfRequest += earlier
+    }
+}
+
+extension JSON {
+    /// Looks no deeper than the rows of a list.
+    fileprivate func hasField(depth: Int = 4, where matches: (String, JSON) -> Bool) -> Bool {
+        guard depth > 0 else { return false }
+        switch self {
+        case .array(let rows): return rows.contains { $0.hasField(depth: depth - 1, where: matches) }
+        case .object(let fields):
+            return fields.contains { matches($0.key, $0.value) || $0.value.hasField(depth: depth - 1, where: matches) }
+        default: return false
+        }
+    }
+}
