@@ -123,7 +123,7 @@ class Ending {
     if (this.#hasFinalVerdict) continues = true;
     this.#hasFinalVerdict ||= !continues;
     continues ||= this.wasCutShort() || this.#haveAllTestsSkipped === true;
-    const facts = { outcome, continues, handlerErrors: this.#handlers.errors, clockAdvice: CLOCK_ADVICE };
+    const facts = { outcome, continues, handlerErrors: await this.#handlers.errors(), clockAdvice: CLOCK_ADVICE };
     // The outcome "skipped" would also excuse the set-up of the earlier tests in a shared world.
     const paths = excused.map((path) => path.replace(/[^!-~]+/g, encodeURIComponent)).join(" ");
     const headers = paths ? { "X-Mock-Excused": paths } : {};

@@ -6,21 +6,27 @@ const http = require("node:http");
 
 // The server limits the size of a verdict's request.
 const LONGEST_ERROR = 8_000;
+const ON_ERROR = Symbol("scheduler0-mock");
 
 class Handlers {
   /** @type {http.Server[]} */
   #servers = [];
-  /** @type {Map<string, { text: string, count: number, isAssertion: boolean }>} */
+  /** @type {Map<string, { text: string, count: number }>} */
   #errorsByPlace = new Map();
   #sweep;
+  #reportAssertion;
+  /** @type {Promise<unknown>} */
+  #reported = Promise.resolve();
 
-  /** @param {import("./sweep.js").SweepFacts} sweep */
-  constructor(sweep) {
+  /** @param {import("./sweep.js").SweepFacts} sweep @param {(text: string) => Promise<unknown>} reportAssertion */
+  constructor(sweep, reportAssertion) {
     this.#sweep = sweep;
+    this.#reportAssertion = reportAssertion;
   }
 
-  /** The first error from each place in the source, with the number of all errors from there. */
-  get errors() {
+  /** The first error from each place in the source, with their number, once the server has the failed assertions. */
+  async errors() {
+    await this.#reported;
     return [...this.#errorsByPlace.values()];
   }
 
@@ -55,6 +61,7 @@ class Handlers {
     } catch (error) {
       this.#note(error);
       this.#sweep.noteHandlerError(response, error);
+      if (response.writableFinished && response.statusCode >= 500) return;
       if (response.headersSent) response.destroy();
       else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
     }
@@ -64,11 +71,19 @@ class Handlers {
   #note(error) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
     const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
-    // Jest's errors have a `matcherResult`. Those of node:assert, Chai and Vitest have this name.
-    const isAssertion = error?.name === "AssertionError" || error?.matcherResult !== undefined;
-    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0, isAssertion });
+    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
     this.#errorsByPlace.get(place).count += 1;
+    // If the server is gone, the request for the verdict says so.
+    if (isAssertion(error)) this.#reported = this.#reported.then(() => this.#reportAssertion(text)).catch(() => {});
   }
+}
+
+/**
+ * Jest's errors have a `matcherResult`. Those of node:assert, Chai and Vitest have this name.
+ * @param {unknown} error
+ */
+function isAssertion(error) {
+  return error?.name === "AssertionError" || error?.matcherResult !== undefined;
 }
 
 /**
@@ -119,13 +134,36 @@ function serverListener(server) {
  */
 function expressListener(application) {
   return async (request, response) => {
-    const error = await new Promise((passedOn) => application(request, response, passedOn));
+    watchErrors(application);
+    const error = await new Promise((passedOn, caught) => {
+      // Below status 500, an assertion that the application's error handler takes is a validation.
+      request[ON_ERROR] = (taken) => {
+        if (isAssertion(taken)) response.once("finish", () => response.statusCode >= 500 && caught(taken));
+      };
+      application(request, response, passedOn);
+    });
     if (error) {
       const status = [error.status, error.statusCode].find((each) => each >= 400 && each < 600);
       if (status) response.statusCode = status;
       throw error;
     }
     if (!response.headersSent) response.writeHead(404).end(`Cannot ${request.method} ${request.url}`);
+  };
+}
+
+/**
+ * Express has no event for an error that its application handles, but passes each through this method of its layers.
+ * @param {Function} application
+ */
+function watchErrors(application) {
+  const router = application.lazyrouter ? application._router : application.router ?? application;
+  const layers = Object.getPrototypeOf(router?.stack?.[0] ?? {});
+  const name = ["handleError", "handle_error"].find((each) => layers[each]), handle = layers[name];
+  if (!handle || layers[ON_ERROR]) return;
+  layers[ON_ERROR] = true;
+  layers[name] = function (error, request, ...others) {
+    request[ON_ERROR]?.(error);
+    return handle.call(this, error, request, ...others);
   };
 }
 

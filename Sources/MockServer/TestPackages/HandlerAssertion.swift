@@ -3,7 +3,7 @@ import MockCore
 
 /// An assertion that has failed in a webhook handler. Only the package that runs the handler can see it.
 enum HandlerAssertion {
-    /// Handles `POST test/assertion`, which also serves the worlds that get no verdict.
+    /// Handles `POST test/assertion`.
     static func respond(_ context: ServerCall) async -> HTTPResponse {
         guard let world = context.worlds.find(context.name) else {
             return AdminProblem.unknownWorld(context.name.text).response
@@ -13,7 +13,7 @@ enum HandlerAssertion {
     }
 
     /// Returns nil after a fault and in a variant, because they can make a correct assertion fail.
-    static func finding(_ error: String, in world: ServedWorld) -> Finding? {
+    private static func finding(_ error: String, in world: ServedWorld) -> Finding? {
         guard !world.sweep.hasVariant, !world.reports.hasFaultyWebhook else { return nil }
         let text = SecretMask.masked(text: String(error.split(separator: "\n    at ").first ?? ""))
         let message = PlainText.short(text.split(whereSeparator: \.isWhitespace).joined(separator: " "), 300)

@@ -16,7 +16,7 @@ enum TestVerdict {
         let hasPassed = body.text("outcome") == "passed"
         let isUnfinished = body.text("outcome") == "unfinished"
         world.reports.noteVerdict()
-        let found = setUp.strictMode.findings(in: withFailedAssertions(of: body, world))
+        let found = setUp.strictMode.findings(in: world.reports.own.report)
         let newFindings = isUnfinished ? [] : world.test.takeNew(found)
         let findings = hasPassed ? newFindings.compactMap(setUp.strictMode.failure) : []
         let allowed = newFindings.filter { !$0.isReproduced && setUp.strictMode.failure(for: $0) == nil }
@@ -65,16 +65,6 @@ enum TestVerdict {
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
             "missingPath": .string(missingPath ?? ""), "unused": .array(noted.map(\.json)),
         ])
-    }
-
-    /// The world's report with the handler's failed assertions.
-    private static func withFailedAssertions(of body: ControlValues, _ world: ServedWorld) -> Report? {
-        var report = world.reports.own.report
-        for error in body.list("handlerErrors") where error.flag("isAssertion") {
-            guard let finding = HandlerAssertion.finding(error.text("text") ?? "", in: world) else { continue }
-            for _ in 0..<min(error.number("count") ?? 1, 1_000) { report?.add(finding) }
-        }
-        return report
     }
 
     private static func notice(about host: UnlistedHost) -> JSON {

@@ -2,12 +2,12 @@
 
 import asyncio
 import sys
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from contextvars import ContextVar
-from functools import partial
 from typing import Any
 
+from .error_handlers import watch_error_handlers
 from .handling import HANDLING
 
 #: The Quart applications that a webhook has reached, each with the background tasks that it had before.
@@ -58,9 +58,7 @@ def watch_exceptions(layers: list[Any], watched: set[tuple[str, str]]) -> None:
     for application in _instances(layers, "litestar", "Litestar"):
         if _note_server_error not in application.after_exception:
             application.after_exception.append(_note_server_error)
-    for application in _instances(layers, "flask", "Flask"):  # It has no signal for what an error handler takes.
-        if getattr(application.handle_user_exception, "func", None) is not _note_caught:
-            application.handle_user_exception = partial(_note_caught, application.handle_user_exception)
+    watch_error_handlers(_instances(layers, "flask", "Flask"))
     for name, signal, receiver in [
         ("django.core.signals", "got_request_exception", _note_exception),
         ("flask.signals", "got_request_exception", _note_exception),
@@ -79,13 +77,6 @@ def watch_exceptions(layers: list[Any], watched: set[tuple[str, str]]) -> None:
 def _note_exception(sender: object = None, **details: Any) -> None:
     if handling := HANDLING.get(None):
         handling.note(details.get("exception", sys.exc_info()[1]))
-
-
-def _note_caught(handle: Callable[[Exception], object], error: Exception) -> object:
-    response = handle(error)
-    if isinstance(error, AssertionError) and (handling := HANDLING.get(None)):
-        handling.caught_assertion = error
-    return response
 
 
 async def _note_exception_async(sender: object = None, **details: Any) -> None:
