@@ -62,9 +62,14 @@ class Server:
         self._log: Optional[IO[bytes]] = None
         self._last_log = ""
         self._starter = 0
+        #: What the name of each world gets on a server that xdist workers share, and the names that have got it.
+        self._suffix = ""
+        self._suffixed: Dict[str, str] = {}
 
     def world(self, name: Optional[str] = None) -> World:
         """The world of that name, which is made at its first use; without a name, the default world."""
+        if name and name != "default" and self._suffix:
+            name = self._suffixed.setdefault(name, name + self._suffix)
         world = self._world(name)
         if observer := self._observer or observers.default:
             observer.used(self, name or "default")
@@ -84,6 +89,7 @@ class Server:
 
     def drop(self, name: str) -> None:
         """Forgets a world."""
+        name = self._suffixed.get(name, name)
         missing_path.end(self._world(name).url)
         self._world(None).call("DELETE", f"worlds/{quote(name, safe='')}", taken=(404,))
         close_receiver(self._world(name).url)

@@ -115,6 +115,20 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     assert quiet.ret == 0 and "unknown-executor" not in quiet.stdout.str() + quiet.stderr.str()
 
 
+def test_xdist_workers_under_exec_do_not_share_a_world_of_the_same_name(pytester):
+    pytester.makepyfile("""
+        def test_it(scheduler0_mock_server):
+            world = scheduler0_mock_server.world("shared")
+            world.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+            assert len(scheduler0_mock_server.world("shared").jobs()) == 1
+            assert world.url.endswith(("/worlds/shared-gw0", "/worlds/shared-gw1"))
+            scheduler0_mock_server.drop("shared")
+            assert world.jobs() == []
+    """)
+    command = ["scheduler0-mock", "exec", "--", sys.executable, "-m", "pytest", "-n2", "--dist=each"]
+    assert "2 passed" in pytester.run(*command).stdout.str()
+
+
 def curl(path, job=None):
     body = f"-d '{json.dumps([job])}'" if job else ""
     login = "-H X-API-Key:api-key -H X-Secret-Key:api-secret -H X-Account-ID:123"

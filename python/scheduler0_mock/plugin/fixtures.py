@@ -76,6 +76,9 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
         server = start_for_run(request.config)
     except MockError as error:
         fail(error)
+    if request.config.stash[EXEC].get("url") and hasattr(request.config, "workerinput"):
+        # Without `exec` each worker has a server of its own, so tests may use the same name.
+        server._suffix = f"-{request.config.workerinput['workerid']}"
     yield server
     if not environment_lines(request.config):  # With that option, the server runs until pytest exits.
         server.stop()
