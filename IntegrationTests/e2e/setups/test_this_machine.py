@@ -96,9 +96,9 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
 
 
 AT_IMPORT = """
-import asyncio, os, urllib.request
+import asyncio, os, subprocess, sys, urllib.request
 from concurrent.futures import ThreadPoolExecutor
-import httpx, pytest, requests
+import httpx, pytest, requests, uvloop
 from scheduler0_mock import Server
 
 URL = os.environ["SCHEDULER0_BASE_URL"]
@@ -111,7 +111,40 @@ CLIENTS = {
     "urllib": lambda url: urllib.request.urlopen(url).close(),
     "httpx": httpx.get,
     "async httpx": lambda url: asyncio.run(httpx.AsyncClient().get(url)),
+    "httpx behind a proxy": lambda url: httpx.get(url, proxy=os.environ["A_PROXY"]),
+    "httpx2, imported late": lambda url: __import__("httpx2").get(url, proxy=os.environ["A_PROXY"]),
+    "httpx on uvloop": lambda url: uvloop.run(httpx.AsyncClient().get(url)),
+    "aiohttp behind a proxy": lambda url: asyncio.run(with_aiohttp(url, proxy=os.environ["A_PROXY"])),
+    "aiohttp on uvloop": lambda url: uvloop.run(with_aiohttp(url)),
+    "a subprocess": lambda url: subprocess.run(["curl", "-s", url], check=True),
 }
+COPIED = os.environ.copy()
+READS_THE_VARIABLE = ["sh", "-c", 'curl -s "$SCHEDULER0_BASE_URL/$0"']
+
+async def with_aiohttp(url, **options):
+    import aiohttp
+
+    async with aiohttp.ClientSession() as session:
+        (await session.get(url, **options)).close()
+
+def test_an_environment_that_was_copied_at_import(scheduler0_mock):
+    subprocess.run([*READS_THE_VARIABLE, "api/v1/healthcheck"], env=COPIED, check=True)
+    assert len(scheduler0_mock.requests()) == 1
+
+def test_that_copy_without_a_world():
+    subprocess.run([*READS_THE_VARIABLE, "allowed"], env=COPIED, check=True)
+
+@pytest.fixture(scope="module")
+def registers():
+    subprocess.run([*READS_THE_VARIABLE, "leak"])
+    with pytest.raises(pytest.fail.Exception):
+        session.get(os.environ["SCHEDULER0_BASE_URL"] + "/leak")
+
+def test_a_shared_fixture_without_a_world(registers):
+    session.get(URL + "/allowed")
+
+def test_a_shared_fixture_with_a_world(registers, scheduler0_mock):
+    pass
 
 @pytest.fixture(scope="module")
 def of_production():
@@ -176,8 +209,8 @@ def test_a_client_from_before_the_world_cannot_reach_the_shells_server(pytester,
         monkeypatch.setenv("SCHEDULER0_BASE_URL", production.url.replace("127.0.0.1", host))
         pytester.makepyfile(AT_IMPORT)
         result = pytester.runpytest_subprocess(*arguments)
-    assert [path for path in paths if "/__admin/" not in path] == ["/allowed"] * 6
-    result.assert_outcomes(passed=8, failed=8, errors=1)
+    assert [path for path in paths if "/__admin/" not in path] == ["/allowed"] * 8
+    result.assert_outcomes(passed=12, failed=14, errors=1)
     assert "scheduler0_mock_environment" in result.stdout.str()
 
 

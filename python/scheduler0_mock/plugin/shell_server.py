@@ -16,9 +16,11 @@ import pytest
 
 from .. import observers
 from ..files import real_files
+from .unaudited_clients import UnauditedClients
 
 __tracebackhide__ = True
 _HOST_HEADER = re.compile(rb"[A-Z]+ \S+ HTTP/1\.[01](?:\r\n[^\r]+)*?\r\nHost: ([^\r]+)")
+_URL_HOST = re.compile(r"https?://(?:[^/\s]*@)?([\w.:-]+)")
 
 
 def _address(host: object, port: object) -> tuple[str, str]:
@@ -34,6 +36,9 @@ class ShellServer:
             self._port = parts.port or (443 if parts.scheme == "https" else 80)
             self._host, self._authority = parts.hostname or "", parts.netloc.rpartition("@")[2].lower()
         self._address = _address(self._host, self._port)
+        #: How a `Host` header or a URL may name it.
+        self._names = {self._authority, f"{self._host}:{self._port}", *[self._host] * (self._port in (80, 443))}
+        self._clients = UnauditedClients(self._check_host)
         self._is_hooked = False
         self._older_threads: set[threading.Thread] = set()
         self.is_blocked = False
@@ -46,6 +51,12 @@ class ShellServer:
                 self._is_hooked = True
                 sys.addaudithook(self._audit)
         self.is_blocked = is_blocked
+        if is_blocked and self._is_hooked:
+            self._clients.watch()
+
+    @property
+    def is_off_limits(self) -> bool:
+        return self.is_blocked and not self._is_mock()
 
     def _is_mock(self) -> bool:
         return self._address in {_address(*each) for each in tuple(observers.mock_addresses)}
@@ -72,15 +83,24 @@ class ShellServer:
         if not self.is_blocked:
             return
         if event == "socket.getaddrinfo":
-            is_match = _address(*arguments[:2]) == self._address
-        elif event == "socket.connect":
-            is_match = isinstance(arguments[1], tuple) and _address(*arguments[1][:2]) == self._address
-        elif event == "http.client.send":  # Its connection may lead to a proxy.
-            header = _HOST_HEADER.match(arguments[1]) if isinstance(arguments[1], bytes) else None
-            is_match = header is not None and header[1].decode("latin-1").lower() == self._authority
-        else:
-            return
-        if is_match and not self._is_mock():
+            self._check_address(*arguments[:2])
+        elif event == "socket.connect" and isinstance(arguments[1], tuple):
+            self._check_address(*arguments[1][:2])
+        elif event == "http.client.send" and isinstance(arguments[1], bytes):  # Its connection may lead to a proxy.
+            if header := _HOST_HEADER.match(arguments[1]):
+                self._check_host(header[1].decode("latin-1"))
+        elif event in ("subprocess.Popen", "os.system"):
+            for host in _URL_HOST.findall(str(arguments[:2])):
+                self._check_host(host)
+        elif event == "import":
+            self._clients.watch()
+
+    def _check_address(self, host: object, port: object) -> None:
+        if _address(host, port) == self._address and self.is_off_limits:
+            self._refuse()
+
+    def _check_host(self, name: str) -> None:
+        if name.lower() in self._names and self.is_off_limits:
             self._refuse()
 
     def _refuse(self) -> None:
@@ -88,7 +108,8 @@ class ShellServer:
             f"a request to {self._authority} was stopped, because this test or fixture works with a mock world, "
             "and that server is the one in the shell's SCHEDULER0_BASE_URL. If the application reads that variable "
             "at import, set scheduler0_mock_environment = true in pytest's ini file, which leads every test to the "
-            "mock. If the test needs that server, give the variable another name."
+            "mock. If only tests without a world need that server, keep their fixtures apart. If this test needs "
+            "it, give the variable another name."
         )
         if threading.current_thread() in self._older_threads:  # It may serve other tests, so it has to survive.
             raise ConnectionRefusedError(message)

@@ -1,8 +1,9 @@
 """In a test that has a world, the connection variables that came from the shell never lead to production."""
 
 import os
+import subprocess
 from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
+from functools import partial, wraps
 from typing import TYPE_CHECKING, Any
 
 import pytest
@@ -22,6 +23,8 @@ _NOWHERE = {
     "SCHEDULER0_ACCOUNT_ID": "123", "SCHEDULER0_API_KEY": "api-key", "SCHEDULER0_API_SECRET": "api-secret",
     "SCHEDULER0_USERNAME": "username", "SCHEDULER0_PASSWORD": "password",
 }
+#: A test may have replaced it by the time that it takes a world.
+_POPEN = subprocess.Popen
 _FIXTURE = "scheduler0_mock_worlds"
 _WORKER_KEY = "scheduler0_mock_shell_variables"
 
@@ -52,8 +55,12 @@ class _ShellVariables:
         self._has_taken_world = False
         #: The names of the wider fixtures that have done so, until their teardown.
         self._holding_worlds: set[str] = set()
-        #: The definitions of the fixtures that a test without a world uses.
+        #: The definitions of the fixtures that a test without a world uses, and of those that a test with one uses.
         self._of_shell: set[object] = set()
+        self._of_worlds: set[object] = set()
+        #: What a subprocess gets instead of a copy of the shell's variables, while its server is blocked.
+        self._of_children: Mapping[str, str] = _NOWHERE
+        self._watches_subprocesses = False
 
     @pytest.hookimpl(optionalhook=True)
     def pytest_configure_node(self, node: Any) -> None:
@@ -67,14 +74,30 @@ class _ShellVariables:
 
     def pytest_collection_finish(self, session: pytest.Session) -> None:
         for item in session.items:
-            if _FIXTURE not in getattr(item, "fixturenames", ()) and not _is_skipped(item):
-                self._of_shell.update(*fixture_definitions(item).values())
+            if not _is_skipped(item):
+                used = self._of_worlds if _FIXTURE in getattr(item, "fixturenames", ()) else self._of_shell
+                used.update(*fixture_definitions(item).values())
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_protocol(self) -> Iterator[None]:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(observers, "world_taken", self._note_taken_world)
             yield
+
+    def _watch_subprocesses(self) -> None:
+        """An environment that was copied at import, or by a shared fixture, still has the shell's variables."""
+        self._watches_subprocesses = True
+        start = _POPEN.__init__
+
+        @wraps(start)
+        def starting(*arguments: Any, **options: Any) -> None:
+            variables = os.environ if options.get("env") is None else options["env"]
+            if self._server.is_off_limits and variables.get(_URL) == self._given[_URL]:
+                copied = [name for name, value in self._given.items() if variables.get(name) == value]
+                options["env"] = {**variables, **{name: self._of_children[name] for name in copied}}
+            start(*arguments, **options)
+
+        _POPEN.__init__ = starting  # type: ignore[method-assign]
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
@@ -99,7 +122,7 @@ class _ShellVariables:
     def _note_taken_world(self) -> None:
         """The variables stay, because such a test has to connect its clients itself."""
         self._has_taken_world = True
-        self._server.block(True)
+        self._block(True)
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
@@ -110,7 +133,8 @@ class _ShellVariables:
             return
         is_of_shell = fixturedef in self._of_shell or self._of_test is self._given
         values = self._given if is_of_shell else _NOWHERE
-        self._set(values, is_blocked=not (is_of_shell and self._holding_worlds.isdisjoint(fixturedef.argnames)))
+        serves_world = fixturedef in self._of_worlds or not self._holding_worlds.isdisjoint(fixturedef.argnames)
+        self._set(values, is_blocked=serves_world or not is_of_shell)
         earlier, self._has_taken_world = self._has_taken_world, False
         yield
         if self._has_taken_world:
@@ -136,12 +160,18 @@ class _ShellVariables:
 
     def _set(self, values: Mapping[str, str], is_blocked: bool) -> None:
         """A variable that a fixture has set stays as it is. If that is the URL, so does the login."""
-        self._server.block(is_blocked)
+        self._block(is_blocked)
+        self._of_children = _NOWHERE if values is self._given else values
         if _URL in self._given and _URL in os.environ and not self._is_ours(_URL):
             return
         for name in filter(self._is_ours, self._given):
             os.environ[name] = values[name]
             self._ours[name] = set() if values is self._given else {*self._ours[name], values[name]}
+
+    def _block(self, is_blocked: bool) -> None:
+        self._server.block(is_blocked)
+        if is_blocked and _URL in self._given and not self._watches_subprocesses:
+            self._watch_subprocesses()
 
     def _is_ours(self, name: str) -> bool:
         return os.environ.get(name) in {self._given[name], *self._ours[name]}
