@@ -129,7 +129,13 @@ async def with_aiohttp(url, **options):
 
 def test_an_environment_that_was_copied_at_import(scheduler0_mock):
     subprocess.run([*READS_THE_VARIABLE, "api/v1/healthcheck"], env=COPIED, check=True)
-    assert len(scheduler0_mock.requests()) == 1
+    subprocess.run(["sh", "-c", 'curl -s "$SHOP_URL"'], env={**os.environ, "SHOP_URL": URL + "/api/v1/healthcheck"})
+
+    async def start():
+        await (await asyncio.create_subprocess_exec(*READS_THE_VARIABLE, "api/v1/healthcheck", env=COPIED)).wait()
+
+    uvloop.run(start())
+    assert len(scheduler0_mock.requests()) == 3
 
 def test_that_copy_without_a_world():
     subprocess.run([*READS_THE_VARIABLE, "allowed"], env=COPIED, check=True)

@@ -20,6 +20,7 @@ from .unaudited_clients import UnauditedClients
 
 __tracebackhide__ = True
 _HOST_HEADER = re.compile(rb"[A-Z]+ \S+ HTTP/1\.[01](?:\r\n[^\r]+)*?\r\nHost: ([^\r]+)")
+_REQUEST = "a request to"
 _URL_HOST = re.compile(r"https?://(?:[^/\s]*@)?([\w.:-]+)")
 
 
@@ -40,6 +41,7 @@ class ShellServer:
         self._names = {self._authority, f"{self._host}:{self._port}", *[self._host] * (self._port in (80, 443))}
         self._clients = UnauditedClients(self._check_host)
         self._is_hooked = False
+        self._process = os.getpid()
         self._older_threads: set[threading.Thread] = set()
         self.is_blocked = False
 
@@ -91,26 +93,27 @@ class ShellServer:
                 self._check_host(header[1].decode("latin-1"))
         elif event in ("subprocess.Popen", "os.system"):
             for host in _URL_HOST.findall(str(arguments[:2])):
-                self._check_host(host)
+                self._check_host(host, "a command that names")
         elif event == "import":
             self._clients.watch()
 
     def _check_address(self, host: object, port: object) -> None:
         if _address(host, port) == self._address and self.is_off_limits:
-            self._refuse()
+            self._refuse(_REQUEST)
 
-    def _check_host(self, name: str) -> None:
+    def _check_host(self, name: str, subject: str = _REQUEST) -> None:
         if name.lower() in self._names and self.is_off_limits:
-            self._refuse()
+            self._refuse(subject)
 
-    def _refuse(self) -> None:
+    def _refuse(self, subject: str) -> None:
         message = (
-            f"a request to {self._authority} was stopped, because this test or fixture works with a mock world, "
-            "and that server is the one in the shell's SCHEDULER0_BASE_URL. If the application reads that variable "
-            "at import, set scheduler0_mock_environment = true in pytest's ini file, which leads every test to the "
-            "mock. If only tests without a world need that server, keep their fixtures apart. If this test needs "
-            "it, give the variable another name."
+            f"{subject} {self._authority} was stopped, because that server is the one in the shell's "
+            "SCHEDULER0_BASE_URL, and this test, or one that shares this fixture, has a mock world. Give the "
+            "application the world's URL, or set scheduler0_mock_environment = true in pytest's ini file, which leads "
+            "every test to the mock, also if the variable is read at import. If only tests without a world need that "
+            "server, keep their fixtures apart. If this test needs it, give the variable another name."
         )
-        if threading.current_thread() in self._older_threads:  # It may serve other tests, so it has to survive.
+        # An older thread may serve other tests, so it has to survive. A forked process could not send a failure back.
+        if threading.current_thread() in self._older_threads or os.getpid() != self._process:
             raise ConnectionRefusedError(message)
         pytest.fail(message)  # An application would catch an ordinary error, and try again or go on.

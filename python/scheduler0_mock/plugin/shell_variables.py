@@ -1,10 +1,9 @@
 """In a test that has a world, the connection variables that came from the shell never lead to production."""
 
 import os
-import subprocess
 from collections.abc import Iterator, Mapping, Sequence
-from functools import partial, wraps
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING, Any, Optional
 
 import pytest
 
@@ -12,6 +11,7 @@ from .. import observers
 from .options import EXEC, environment_lines
 from .pytest_internals import fixture_definitions
 from .shell_server import ShellServer
+from .shell_subprocesses import ShellSubprocesses
 
 if TYPE_CHECKING:
     from ..world import World
@@ -23,8 +23,6 @@ _NOWHERE = {
     "SCHEDULER0_ACCOUNT_ID": "123", "SCHEDULER0_API_KEY": "api-key", "SCHEDULER0_API_SECRET": "api-secret",
     "SCHEDULER0_USERNAME": "username", "SCHEDULER0_PASSWORD": "password",
 }
-#: A test may have replaced it by the time that it takes a world.
-_POPEN = subprocess.Popen
 _FIXTURE = "scheduler0_mock_worlds"
 _WORKER_KEY = "scheduler0_mock_shell_variables"
 
@@ -60,7 +58,7 @@ class _ShellVariables:
         self._of_worlds: set[object] = set()
         #: What a subprocess gets instead of a copy of the shell's variables, while its server is blocked.
         self._of_children: Mapping[str, str] = _NOWHERE
-        self._watches_subprocesses = False
+        self._subprocesses = ShellSubprocesses(self._environment_of_child)
 
     @pytest.hookimpl(optionalhook=True)
     def pytest_configure_node(self, node: Any) -> None:
@@ -83,21 +81,6 @@ class _ShellVariables:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(observers, "world_taken", self._note_taken_world)
             yield
-
-    def _watch_subprocesses(self) -> None:
-        """An environment that was copied at import, or by a shared fixture, still has the shell's variables."""
-        self._watches_subprocesses = True
-        start = _POPEN.__init__
-
-        @wraps(start)
-        def starting(*arguments: Any, **options: Any) -> None:
-            variables = os.environ if options.get("env") is None else options["env"]
-            if self._server.is_off_limits and variables.get(_URL) == self._given[_URL]:
-                copied = [name for name, value in self._given.items() if variables.get(name) == value]
-                options["env"] = {**variables, **{name: self._of_children[name] for name in copied}}
-            start(*arguments, **options)
-
-        _POPEN.__init__ = starting  # type: ignore[method-assign]
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
@@ -170,8 +153,20 @@ class _ShellVariables:
 
     def _block(self, is_blocked: bool) -> None:
         self._server.block(is_blocked)
-        if is_blocked and _URL in self._given and not self._watches_subprocesses:
-            self._watch_subprocesses()
+        if is_blocked and _URL in self._given:
+            self._subprocesses.watch()
+
+    def _environment_of_child(self, variables: Mapping[str, str]) -> Optional[Mapping[str, str]]:
+        """Replaces the shell's URL under any name, and with it the shell's login."""
+        if not self._server.is_off_limits:
+            return None
+        url = self._given[_URL].rstrip("/")
+        changes = {
+            name: self._of_children[_URL] + value.removeprefix(url) for name, value in variables.items()
+            if isinstance(value, str) and f"{value}/".startswith(f"{url}/")
+        }
+        copied = {name: self._of_children[name] for name, value in self._given.items() if variables.get(name) == value}
+        return {**variables, **changes, **copied} if changes else None
 
     def _is_ours(self, name: str) -> bool:
         return os.environ.get(name) in {self._given[name], *self._ours[name]}
