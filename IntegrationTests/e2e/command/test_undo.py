@@ -382,6 +382,17 @@ def test_an_undo_beyond_the_start_of_the_recording_begins_a_new_one(start, cli):
     assert "every response matches" in cli("replay", "bug.json").stdout
 
 
+def test_an_undo_after_a_restart_does_not_let_save_replace_a_recording_with_an_empty_one(start, tmp_path):
+    server, _, run = start(now=NOW, database=tmp_path / "dev.db")
+    run("advance 1d")
+    run("save bug.json")
+    saved = (tmp_path / "bug.json").read_text()
+    server.stop()
+    _, _, run = start(now=NOW, database=tmp_path / "dev.db")
+    run("undo --all")
+    assert "was not replaced" in run("save bug.json", 2) and (tmp_path / "bug.json").read_text() == saved
+
+
 def test_a_hint_names_the_chosen_world(start, app):
     _, _, run = start()
     app.status = 500

@@ -3,7 +3,7 @@ import WireJSON
 /// Whether anything has happened in a recording, so that `save` replaces none with an empty one.
 struct RecordedActivity {
     private let hasCheckpoint: Bool
-    private let opensDatabase: Bool
+    private let holdsState: Bool
     private let hasEvents: Bool
 
     /// This takes JSON, because the file that would be replaced may hold anything.
@@ -12,14 +12,15 @@ struct RecordedActivity {
         let steps = recording["steps"]?.arrayValue ?? []
         hasCheckpoint = start["checkpoint"] != .none
         // A world that resumes a database begins with a tick, and with the webhooks of the runs that were still due.
-        opensDatabase = hasCheckpoint && steps.first?["kind"] == "tick" && steps.first?["wall"] == start["wall"]
+        let opensDatabase = hasCheckpoint && steps.first?["kind"] == "tick" && steps.first?["wall"] == start["wall"]
         let later = opensDatabase ? steps.dropFirst().drop { $0["kind"] == "webhook" } : steps[...]
-        hasEvents = start["omittedSteps"] != .none || later.contains(where: Self.isEvent)
+        hasEvents = later.contains(where: Self.isEvent)
+        holdsState = opensDatabase || start["omittedSteps"] != .none
     }
 
-    /// Whether this has no event, and the other has one or the only copy of a database's state.
+    /// Whether this has no event, and the other has one or the only copy of a world's state.
     func isPoorer(than other: RecordedActivity) -> Bool {
-        !hasEvents && (other.hasEvents || other.opensDatabase && !hasCheckpoint)
+        !hasEvents && (other.hasEvents || other.holdsState && !hasCheckpoint)
     }
 
     /// Commands and the web UI make health checks, reads and previews in any world, and a refused one changes nothing.

@@ -42,8 +42,8 @@ struct SaveCommand: ParsableCommand {
         let old: JSON? = replacesFile ? try? InputFile(path: output.path, kind: .recording).json() : .none
         if let old, RecordedActivity(recording.json).isPoorer(than: RecordedActivity(old)) {
             throw CommandFailure.cannotStart(
-                "save: \(file) was not replaced: nothing has happened in this world since it was started or reset. "
-                    + "Check --url and --world, or choose another name.")
+                "save: \(file) was not replaced: nothing has happened in this world since its recording began, as at a "
+                    + "start or a reset. Check --url and --world, or choose another name.")
         }
         // The replay may take long, so a file that replaces no recording is written first.
         lazy var problem = Self.problem(of: recording.json, interruption: old == .none ? "skips this" : "saves nothing")

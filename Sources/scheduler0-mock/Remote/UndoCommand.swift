@@ -25,7 +25,9 @@ struct UndoCommand: ParsableCommand {
         let opening = result.wasReset ? "The reset is undone." : "Undone."
         var lines = ["\(opening) \(ClockCommand.line(result.clock))"] + Self.lines(ofWritesIn: result)
         let history = try client.clockHistory()
-        if !result.discarded.isEmpty, history.canRedo { lines.append("\(client.hint("redo")) brings everything back.") }
+        if !result.discarded.isEmpty, history.canRedo {
+            lines.append("\(client.hint("redo")) brings everything back, until the next move, reset or restart.")
+        }
         if !result.wasReset {
             lines.append("The undone runs will happen again, so your application will see the same webhook keys again.")
         }
