@@ -28,7 +28,7 @@ async function begin(test, options) {
   const server = await findServer();
   const url = `${server.url}/worlds/${worldName(test.name ?? test.place, server)}`;
   const sweep = new SweepFacts(url, server.headers, Boolean(options.variant || process.env.SCHEDULER0_SWEEP));
-  const reportAssertion = (text) => send("POST", `${url}/__admin/`, "test/assertion", server.headers, { text });
+  const reportAssertion = (facts) => send("POST", `${url}/__admin/`, "test/assertion", server.headers, facts);
   const handlers = new Handlers(sweep, reportAssertion), world = new World(url, server.headers, handlers, sweep);
   world.reset = async () => {
     await world.call("POST", "reset");

@@ -3,10 +3,10 @@
 const { Buffer } = require("node:buffer");
 const { once } = require("node:events");
 const http = require("node:http");
+const { watchExpressErrors } = require("./express.js");
 
 // The server limits the size of a verdict's request.
 const LONGEST_ERROR = 8_000;
-const ON_ERROR = Symbol("scheduler0-mock");
 
 class Handlers {
   /** @type {http.Server[]} */
@@ -18,7 +18,7 @@ class Handlers {
   /** @type {Promise<unknown>} */
   #reported = Promise.resolve();
 
-  /** @param {import("./sweep.js").SweepFacts} sweep @param {(text: string) => Promise<unknown>} reportAssertion */
+  /** @param {import("./sweep.js").SweepFacts} sweep @param {(facts: object) => Promise<unknown>} reportAssertion */
   constructor(sweep, reportAssertion) {
     this.#sweep = sweep;
     this.#reportAssertion = reportAssertion;
@@ -55,26 +55,32 @@ class Handlers {
    */
   async #call(listener, request, response) {
     if (!accept(request, response)) return;
+    const at = request.headers["x-mock-now"];
+    let taken;
+    watchExpressErrors(request, (error) => isAssertion(error) && (taken = error));
+    // With a 4xx, an assertion that an error handler has taken is a validation.
+    response.once("finish", () => taken && Math.floor(response.statusCode / 100) !== 4 && this.#note(taken, at));
     try {
       const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
-      this.#note(error);
+      taken = undefined;
+      this.#note(error, at);
       this.#sweep.noteHandlerError(response, error);
-      if (response.writableFinished && response.statusCode >= 500) return;
       if (response.headersSent) response.destroy();
       else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
     }
   }
 
-  /** @param {unknown} error */
-  #note(error) {
+  /** @param {unknown} error @param {string} [at] The webhook's time. */
+  #note(error, at) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
     const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
     if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
     this.#errorsByPlace.get(place).count += 1;
     // If the server is gone, the request for the verdict says so.
-    if (isAssertion(error)) this.#reported = this.#reported.then(() => this.#reportAssertion(text)).catch(() => {});
+    const report = () => this.#reportAssertion({ text, at }).catch(() => {});
+    if (isAssertion(error)) this.#reported = this.#reported.then(report);
   }
 }
 
@@ -134,36 +140,13 @@ function serverListener(server) {
  */
 function expressListener(application) {
   return async (request, response) => {
-    watchErrors(application);
-    const error = await new Promise((passedOn, caught) => {
-      // Below status 500, an assertion that the application's error handler takes is a validation.
-      request[ON_ERROR] = (taken) => {
-        if (isAssertion(taken)) response.once("finish", () => response.statusCode >= 500 && caught(taken));
-      };
-      application(request, response, passedOn);
-    });
+    const error = await new Promise((passedOn) => application(request, response, passedOn));
     if (error) {
       const status = [error.status, error.statusCode].find((each) => each >= 400 && each < 600);
       if (status) response.statusCode = status;
       throw error;
     }
     if (!response.headersSent) response.writeHead(404).end(`Cannot ${request.method} ${request.url}`);
-  };
-}
-
-/**
- * Express has no event for an error that its application handles, but passes each through this method of its layers.
- * @param {Function} application
- */
-function watchErrors(application) {
-  const router = application.lazyrouter ? application._router : application.router ?? application;
-  const layers = Object.getPrototypeOf(router?.stack?.[0] ?? {});
-  const name = ["handleError", "handle_error"].find((each) => layers[each]), handle = layers[name];
-  if (!handle || layers[ON_ERROR]) return;
-  layers[ON_ERROR] = true;
-  layers[name] = function (error, request, ...others) {
-    request[ON_ERROR]?.(error);
-    return handle.call(this, error, request, ...others);
   };
 }
 

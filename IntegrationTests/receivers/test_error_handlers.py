@@ -43,6 +43,19 @@ def with_fastapi_handler(status, settings):
     return app
 
 
+def with_http_error(status, settings):
+    app = fastapi.FastAPI()
+
+    @app.post("/due")
+    def converts():
+        try:
+            due()
+        except Exception as error:
+            raise fastapi.HTTPException(status) from error
+
+    return app
+
+
 def with_fastapi_middleware(status, settings):
     app = with_fastapi()
 
@@ -97,13 +110,14 @@ APPLICATIONS = {
     "quart": lambda status, settings: with_error_handler(quart, status),
     "flask-extension": with_flask_extension,
     "fastapi-handler": with_fastapi_handler,
+    "http-error": with_http_error,
     "fastapi-middleware": with_fastapi_middleware,
     "django-middleware": with_django_middleware,
     "rest-framework": with_rest_framework,
 }
 
 
-@pytest.mark.parametrize("status", [500, 400])
+@pytest.mark.parametrize("status", [500, 400, 200])
 @pytest.mark.parametrize("application", APPLICATIONS)
 def test_an_assertion_that_the_application_takes(scheduler0_mock, settings, application, status):
     world = scheduler0_mock
@@ -112,4 +126,4 @@ def test_an_assertion_that_the_application_takes(scheduler0_mock, settings, appl
     daily(world)
     assert next_status(world) == status
     causes = [each["cause"] for each in world.call("GET", "test")["findings"] if each["kind"] == "hazard"]
-    assert causes == ["handler-assertion AssertionError: no card"] * (status == 500)
+    assert causes == ["handler-assertion AssertionError: no card"] * (status != 400)

@@ -61,11 +61,12 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         missing_path.watch(world.url, world.call, doubt)
 
 
-def _report_assertion(world: _World, error: AssertionError) -> None:
+def _report_assertion(world: _World, error: AssertionError, at: Optional[str]) -> None:
     """The server decides whether it fails the test. Unlike `World.call`, this does not wait for other webhooks."""
     text = "".join(format_exception_only(type(error), error))[:1000]
+    facts = members({"text": encodable(text), "at": at})
     with suppress(MockError):  # The test may have ended its world or its server.
-        control.call(f"{world.url}/__admin/test/assertion", "POST", {"text": encodable(text)}, world._token)
+        control.call(f"{world.url}/__admin/test/assertion", "POST", facts, world._token)
 
 
 def _has_forwarded_executor(world: _World, body: dict[str, Any]) -> bool:

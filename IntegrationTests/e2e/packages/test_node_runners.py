@@ -41,13 +41,14 @@ def node(request):
 
 ERROR_HANDLER = """
 const assert = require("node:assert"), { test } = require("node:test"), express = require("express");
-for (const status of [400, 500]) {
+for (const status of [200, 400, 500]) {
   test(`status ${status}`, async (t) => {
     const world = await require("scheduler0-mock").newWorld(t);
     const hooks = express.Router().post("/hook", () => assert.fail("no card"));
-    await world.deliverTo(express().use(hooks).use((error, _, response, next) => response.sendStatus(status)), "/hook");
+    const app = express().use(hooks).use((error, _, response, next) => response.sendStatus(status));
+    await world.deliverTo(status === 200 ? app : (request, response) => app(request, response), "/hook");
     await require("./job.js")(world);
-    assert.equal((await world.advance("2d")).failed, 2);
+    assert.equal((await world.advance("2d")).fired, 2);
   });
 }
 """
@@ -57,7 +58,8 @@ def test_an_assertion_that_an_error_handler_of_express_takes_counts_unless_it_is
     (project / "error-handler.js").write_text(ERROR_HANDLER)
     _, output = run(project, "node", "--test", "--test-reporter=tap", "error-handler.js")
     passed = {name: has_passed for name, (has_passed, _) in tap_results(output).items()}
-    assert passed == {"status 400": True, "status 500": False} and "handler-assertion" in output, output
+    assert passed == {"status 200": False, "status 400": True, "status 500": False}, output
+    assert "handler-assertion" in output
 
 
 def test_every_way_to_fail_prints_the_report_under_node_test(project, node):

@@ -94,6 +94,11 @@ def test_right_and_quiet(scheduler0_mock):
     assert send(scheduler0_mock, "executors/99").status_code == 200
     assert send(scheduler0_mock, "projects/99").status_code == 404
 
+def test_wrong_after_a_fault_is_over(scheduler0_mock):
+    test_right_under_a_fault(scheduler0_mock)
+    scheduler0_mock.end_faults()
+    scheduler0_mock.advance(days=1)
+
 def test_right_under_a_fault(scheduler0_mock):
     scheduler0_mock.fault("wrong-secret")
     run(scheduler0_mock, asserts)
@@ -106,7 +111,7 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     command = [*prefix, sys.executable, "-m", "pytest", "-q", "-rfE"]
     result = pytester.run(*command)
     failed = [line.split("::")[1].split()[0] for line in result.outlines if line.startswith(("FAILED", "ERROR"))]
-    assert len(failed) == 13 and all(name.startswith("test_wrong") for name in failed), failed
+    assert len(failed) == 14 and all(name.startswith("test_wrong") for name in failed), failed
     for name in (each[len("test_wrong["):-1] for each in failed if "[" in each):
         assert f'accept_difference="{name}"' in result.stdout.str()
     assert "AssertionError: assert 1 == 7" in result.stdout.str()

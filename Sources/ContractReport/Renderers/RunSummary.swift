@@ -18,7 +18,7 @@ package struct RunSummary: Sendable {
         lines += section(prefix + "contract violations:", violations)
         lines += section(prefix + "ignored input:", [.ignored])
         lines += section(prefix + "differences from the real server:", [.difference])
-        lines += section(prefix + "hazards, which pass here and fail in production:", [.hazard]) { !$0.isRiskyPrompt }
+        lines += section(prefix + "hazards, which fail in production:", [.hazard]) { !$0.isRiskyPrompt }
         lines += section(prefix + "hazards, which pass here and may fail in production:", [.hazard], \.isRiskyPrompt)
         lines += report.unlistedHosts.summary(prefix: prefix, limit: Self.limitPerSection)
         if let omitted = words.omitted { lines.append(prefix + omitted) }

@@ -50,14 +50,20 @@ final class MissingHandlers: Sendable {
 
     /// Returns nil if a handler may have got the webhook.
     private static func finding(_ completed: CompletedDelivery) -> Finding? {
-        guard case .answered(let status) = completed.delivered.outcome else { return nil }
-        let redirects = completed.delivered.redirects
+        let (delivery, redirects) = (completed.delivery, completed.delivered.redirects)
+        func path(_ url: String) -> String { URLParts(completed.mask.masked(url)).path }
         func finding(_ status: Int, _ remark: String, advice: String) -> Finding {
-            let path = URLParts(completed.mask.masked(completed.delivery.url)).path
-            let call = "\(completed.delivery.method) \(path.isEmpty ? "/" : path)"
+            let route = path(delivery.url)
+            let call = "\(delivery.method) \(route.isEmpty ? "/" : route)"
             let message = "every webhook of a job got \(status) from \(call)\(remark)"
             return Hazard.missingHandler.finding(about: "\(call) \(status)", message, advice: advice)
         }
+        // A handler that has done its work may redirect too, so only the first redirect says whether it was reached.
+        if let first = redirects.first, isLogin(URLParts(first.url), for: URLParts(delivery.url)) {
+            let advice = "Exempt the handler's route from the login, and check the webhook's secret there."
+            return finding(first.status, ", which leads to the login page \(path(first.url))", advice: advice)
+        }
+        guard case .answered(let status) = completed.delivered.outcome else { return nil }
         let finalURL = "Give the executor the handler's final URL."
         if status == 404 || status == 405 {
             if let last = redirects.last {
@@ -66,24 +72,24 @@ final class MissingHandlers: Sendable {
             let part = status == 404 ? "URL" : "method"
             return finding(status, "", advice: "Check that the executor's \(part) matches a route of the application.")
         }
-        // A handler that has done its work may redirect too, and whatever follows that says nothing about it.
-        guard completed.delivered.outcome.succeeded, let first = redirects.first else { return nil }
-        if isLogin(URLParts(first.url), for: URLParts(completed.delivery.url)) {
-            let advice = "Exempt the handler's route from the login, and check the webhook's secret there."
-            return finding(first.status, ", which leads to a login page that counts as a success", advice: advice)
+        guard status < 400, let first = redirects.first, first.status == 301, first.method != delivery.method else {
+            return nil
         }
-        guard first.status == 301, first.method != completed.delivery.method else { return nil }
         return finding(301, ", which was followed with GET and without the body", advice: finalURL)
     }
 
-    private static let loginPages: Set<String> = ["login", "logon", "signin"]
+    private static let loginPages: Set<String> = ["login", "logon", "signin", "sso", "auth", "authorize"]
+    /// How the parameters begin that tell a login page where to go afterwards.
+    private static let waysBack = ["next", "return", "redirect", "continue", "callback"]
 
-    /// Whether the page has a login's name, or is told to lead back to the webhook's path, as by `?next=`.
+    /// Whether the page has a login's name, or is told to lead back to the webhook's path.
     private static func isLogin(_ page: URLParts, for webhook: URLParts) -> Bool {
         let (route, target) = (webhook.path.split(separator: "/"), page.path.split(separator: "/"))
         guard route != target else { return false }
         let name = (target.last ?? "").prefix { $0 != "." }.lowercased().filter(\.isLetter)
-        return loginPages.contains(name)
-            || !route.isEmpty && page.queryItems.contains { URLParts($0.value).path == webhook.path }
+        let leadsBack = page.queryItems.contains {
+            waysBack.contains(where: $0.name.lowercased().hasPrefix) && URLParts($0.value).path == webhook.path
+        }
+        return loginPages.contains(name) || leadsBack && !route.isEmpty
     }
 }

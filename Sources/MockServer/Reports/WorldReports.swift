@@ -1,3 +1,4 @@
+import CivilTime
 import ContractReport
 import MockCore
 import Synchronization
@@ -11,7 +12,8 @@ final class WorldReports: WorldObserver {
         var hasBegun = false
         var mode = StrictMode()
         var hasVerdict = false
-        var hasFaultyWebhook = false
+        /// The time of the last webhook that a fault has changed, or of a retry after that.
+        var lastFaultyWebhook: Instant?
     }
 
     /// The report of this world's test.
@@ -60,16 +62,21 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
-    /// Whether a fault has changed a webhook, which a correct handler may refuse by an assertion.
-    var hasFaultyWebhook: Bool { test.withLock(\.hasFaultyWebhook) }
+    /// Whether a fault may have changed the webhook of that time, which a correct handler may refuse by an assertion.
+    func mayBeFaulty(webhookAt time: Instant?) -> Bool {
+        test.withLock(\.lastFaultyWebhook).map { (time ?? $0) <= $0 } ?? false
+    }
 
     /// In a world that tests share, one test's fault must not excuse the assertions of the next.
-    func endSharedTest() { test.withLock { if !$0.hasBegun { $0.hasFaultyWebhook = false } } }
+    func endSharedTest() { test.withLock { if !$0.hasBegun { $0.lastFaultyWebhook = nil } } }
 
     func noteVerdict() { test.withLock { $0.hasVerdict = true } }
 
     private func noteFaults(of delivery: Delivery) {
-        if delivery.isCopy || !delivery.cause.faults.isEmpty { test.withLock { $0.hasFaultyWebhook = true } }
+        let isRetry = delivery.cause.attempt > 1 && test.withLock(\.lastFaultyWebhook) != nil
+        guard isRetry || delivery.isCopy || !delivery.cause.faults.isEmpty else { return }
+        let time = delivery.headers[Delivery.timeHeader].flatMap(Instant.init(rfc3339:)) ?? delivery.cause.at
+        test.withLock { $0.lastFaultyWebhook = max(time, $0.lastFaultyWebhook ?? time) }
     }
 
     func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
@@ -83,6 +90,7 @@ final class WorldReports: WorldObserver {
 
     func didReset(in turn: ObservedTurn) {
         missingHandlers.forgetJobs()
+        test.withLock { $0.lastFaultyWebhook = nil }
         server.redirectedWrites.stopWaiting(in: world)
     }
 

@@ -8,13 +8,15 @@ enum HandlerAssertion {
         guard let world = context.worlds.find(context.name) else {
             return AdminProblem.unknownWorld(context.name.text).response
         }
-        if let finding = finding(context.call.body.text("text") ?? "", in: world) { world.reports.add(finding) }
+        let body = context.call.body
+        // A fault or a variant can make a correct assertion fail.
+        if !world.sweep.hasVariant, !world.reports.mayBeFaulty(webhookAt: body.instant("at")) {
+            world.reports.add(finding(body.text("text") ?? ""))
+        }
         return ControlResponse.done
     }
 
-    /// Returns nil after a fault and in a variant, because they can make a correct assertion fail.
-    private static func finding(_ error: String, in world: ServedWorld) -> Finding? {
-        guard !world.sweep.hasVariant, !world.reports.hasFaultyWebhook else { return nil }
+    private static func finding(_ error: String) -> Finding {
         let text = SecretMask.masked(text: String(error.split(separator: "\n    at ").first ?? ""))
         let message = PlainText.short(text.split(whereSeparator: \.isWhitespace).joined(separator: " "), 300)
         return Hazard.handlerAssertion.finding(

@@ -41,8 +41,10 @@ def _watch(owner: object, name: str) -> None:
         if handling := HANDLING.get(None):
             watch_error_handlers()
             for each in arguments:
-                if isinstance(each, AssertionError):
-                    handling.caught_assertion = each
+                # A view may raise an HTTP error in the place of any other.
+                for error in (each.__context__, each) if isinstance(each, Exception) else ():
+                    if isinstance(error, AssertionError):
+                        handling.caught_assertion = error
         return function(*arguments, **keywords)
 
     vars(noting)["notes_assertions"] = True

@@ -59,7 +59,7 @@ class Handling:
         self.scope: dict[str, Any] = {}
         #: The exceptions of the handler and its background work, even those the framework turned into a response.
         self.errors: list[BaseException] = []
-        #: An assertion that the application's error handler has taken. Below status 500 it is a validation, no error.
+        #: An assertion that the application's error handler has taken. With a 4xx it is a validation, no error.
         self.caught_assertion: Optional[AssertionError] = None
         #: Whether a synchronous handler was called on a thread that has a running event loop.
         self.is_inside_loop = False
@@ -78,7 +78,7 @@ class Handling:
     def respond(self, response: Response) -> None:
         """The first complete response counts, whatever happens afterwards."""
         self.response = self.response or response
-        if self.response.status >= 500:
+        if self.response.status not in range(400, 500):
             self.note(self.caught_assertion)
         self._responded.set()
 

@@ -31,13 +31,14 @@ _URGENT = "x-mock-urgent"
 _ORIGIN = "x-mock-origin"
 #: If the world sets a webhook timeout, this header holds it in milliseconds, or `none`.
 _TIMEOUT = "x-mock-timeout"
+_NOW = "x-mock-now"
 _USUAL_TIMEOUT = 30_000
 #: A receiver keeps this many exceptions, and drops the oldest.
 MOST_ERRORS = 100
 
 
 class Receiver:
-    def __init__(self, target: Target, report_assertion: Callable[[AssertionError], None]) -> None:
+    def __init__(self, target: Target, report_assertion: Callable[[AssertionError, Optional[str]], None]) -> None:
         self.target = target
         self._report_assertion = report_assertion
         self.sees_headers = target.sees_headers
@@ -152,4 +153,5 @@ class Receiver:
             self.advice = self.advice.union(advice_for(self.target, handling))
         for each in handling.errors:
             if isinstance(each, AssertionError):
-                self._report_assertion(each)
+                at = next((value for name, value in handling.webhook.headers if name.lower() == _NOW), None)
+                self._report_assertion(each, at)
