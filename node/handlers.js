@@ -55,31 +55,31 @@ class Handlers {
    */
   async #call(listener, request, response) {
     if (!accept(request, response)) return;
-    const at = request.headers["x-mock-now"];
+    const run = request.headers["x-mock-run"];
     let taken;
-    watchExpressErrors(request, (error) => isAssertion(error) && (taken = error));
+    watchExpressErrors(request, (error) => (taken = [error, error?.cause].find(isAssertion) ?? taken));
     // With a 4xx, an assertion that an error handler has taken is a validation.
-    response.once("finish", () => taken && Math.floor(response.statusCode / 100) !== 4 && this.#note(taken, at));
+    response.once("finish", () => taken && Math.floor(response.statusCode / 100) !== 4 && this.#note(taken, run));
     try {
       const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
       taken = undefined;
-      this.#note(error, at);
+      this.#note(error, run);
       this.#sweep.noteHandlerError(response, error);
       if (response.headersSent) response.destroy();
       else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
     }
   }
 
-  /** @param {unknown} error @param {string} [at] The webhook's time. */
-  #note(error, at) {
+  /** @param {unknown} error @param {string} [run] Names the webhook to the server. */
+  #note(error, run) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
     const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
     if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
     this.#errorsByPlace.get(place).count += 1;
     // If the server is gone, the request for the verdict says so.
-    const report = () => this.#reportAssertion({ text, at }).catch(() => {});
+    const report = () => this.#reportAssertion({ text, run }).catch(() => {});
     if (isAssertion(error)) this.#reported = this.#reported.then(report);
   }
 }

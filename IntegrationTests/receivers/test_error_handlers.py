@@ -37,9 +37,9 @@ def with_fastapi():
     return app
 
 
-def with_fastapi_handler(status, settings):
+def with_fastapi_handler(status, settings, kind=AssertionError):
     app = with_fastapi()
-    app.exception_handler(AssertionError)(lambda request, error: fastapi.Response(status_code=status))
+    app.exception_handler(kind)(lambda request, error: fastapi.Response(status_code=status))
     return app
 
 
@@ -110,6 +110,7 @@ APPLICATIONS = {
     "quart": lambda status, settings: with_error_handler(quart, status),
     "flask-extension": with_flask_extension,
     "fastapi-handler": with_fastapi_handler,
+    "fastapi-last-handler": lambda status, settings: with_fastapi_handler(status, settings, Exception),
     "http-error": with_http_error,
     "fastapi-middleware": with_fastapi_middleware,
     "django-middleware": with_django_middleware,

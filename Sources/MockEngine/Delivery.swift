@@ -19,6 +19,8 @@ package struct Delivery: Sendable, Identifiable {
     package static let timeHeader = "X-Mock-Now"
     /// Tells a receiver in the test's process not to wait for the test's thread.
     package static let urgentHeader = "X-Mock-Urgent"
+    /// Names the webhook's key, which its copies and retries share, for a receiver in the test's process.
+    package static let runHeader = "X-Mock-Run"
     /// Whether its receiver runs in the test's process. Such webhooks are sent one at a time.
     package var isInProcess = false
     /// Whether it goes to a target of `deliver_to`.

@@ -61,10 +61,10 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         missing_path.watch(world.url, world.call, doubt)
 
 
-def _report_assertion(world: _World, error: AssertionError, at: Optional[str]) -> None:
+def _report_assertion(world: _World, error: AssertionError, run: Optional[str]) -> None:
     """The server decides whether it fails the test. Unlike `World.call`, this does not wait for other webhooks."""
     text = "".join(format_exception_only(type(error), error))[:1000]
-    facts = members({"text": encodable(text), "at": at})
+    facts = members({"text": encodable(text), "run": run})
     with suppress(MockError):  # The test may have ended its world or its server.
         control.call(f"{world.url}/__admin/test/assertion", "POST", facts, world._token)
 

@@ -99,6 +99,30 @@ def test_wrong_after_a_fault_is_over(scheduler0_mock):
     scheduler0_mock.end_faults()
     scheduler0_mock.advance(days=1)
 
+def test_wrong_beside_a_fault_of_another_job(scheduler0_mock):
+    send(scheduler0_mock, "jobs", JOB)
+    scheduler0_mock.fault("wrong-secret", where={{"job": 1}})
+    run(scheduler0_mock, asserts)
+
+@pytest.mark.parametrize("fault", ["lost-result", "webhook-twice", "webhook-early"])
+def test_right_to_refuse_a_repeat(scheduler0_mock, fault):
+    keys = []
+
+    def handler(webhook):
+        keys.append(webhook["lastExecutionDateTime"])
+        assert keys.count(keys[-1]) == 1
+
+    scheduler0_mock.fault(fault, times=1)
+    run(scheduler0_mock, handler)
+    scheduler0_mock.advance(days=2)
+
+def test_right_with_retries(scheduler0_mock):
+    scheduler0_mock.fault("wrong-secret", times=1)
+    scheduler0_mock.deliver_to(asserts)
+    send(scheduler0_mock, "jobs", {{**JOB, "retryMax": 3, "startDate": "2026-01-01T09:00:00Z"}})
+    scheduler0_mock.advance(days=1)
+    assert len(scheduler0_mock.deliveries()) > 3
+
 def test_right_under_a_fault(scheduler0_mock):
     scheduler0_mock.fault("wrong-secret")
     run(scheduler0_mock, asserts)
@@ -111,7 +135,7 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     command = [*prefix, sys.executable, "-m", "pytest", "-q", "-rfE"]
     result = pytester.run(*command)
     failed = [line.split("::")[1].split()[0] for line in result.outlines if line.startswith(("FAILED", "ERROR"))]
-    assert len(failed) == 14 and all(name.startswith("test_wrong") for name in failed), failed
+    assert len(failed) == 15 and all(name.startswith("test_wrong") for name in failed), failed
     for name in (each[len("test_wrong["):-1] for each in failed if "[" in each):
         assert f'accept_difference="{name}"' in result.stdout.str()
     assert "AssertionError: assert 1 == 7" in result.stdout.str()

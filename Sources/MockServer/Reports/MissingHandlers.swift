@@ -67,7 +67,8 @@ final class MissingHandlers: Sendable {
         let finalURL = "Give the executor the handler's final URL."
         if status == 404 || status == 405 {
             if let last = redirects.last {
-                return finding(status, ", after a redirect that was followed with \(last.method)", advice: finalURL)
+                let remark = ", after a redirect that was followed with \(last.method) \(path(last.url))"
+                return finding(status, remark, advice: finalURL)
             }
             let part = status == 404 ? "URL" : "method"
             return finding(status, "", advice: "Check that the executor's \(part) matches a route of the application.")
@@ -75,7 +76,8 @@ final class MissingHandlers: Sendable {
         guard status < 400, let first = redirects.first, first.status == 301, first.method != delivery.method else {
             return nil
         }
-        return finding(301, ", which was followed with GET and without the body", advice: finalURL)
+        let advice = finalURL + " A handler that has done its work should respond with a 2xx."
+        return finding(301, ", which was followed with GET and without the body", advice: advice)
     }
 
     private static let loginPages: Set<String> = ["login", "logon", "signin", "sso", "auth", "authorize"]

@@ -1,4 +1,3 @@
-import CivilTime
 import ContractReport
 import MockCore
 import Synchronization
@@ -12,8 +11,8 @@ final class WorldReports: WorldObserver {
         var hasBegun = false
         var mode = StrictMode()
         var hasVerdict = false
-        /// The time of the last webhook that a fault has changed, or of a retry after that.
-        var lastFaultyWebhook: Instant?
+        /// The `X-Mock-Run` of each webhook that a fault has changed.
+        var faultyRuns: Set<String> = []
     }
 
     /// The report of this world's test.
@@ -62,21 +61,19 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
-    /// Whether a fault may have changed the webhook of that time, which a correct handler may refuse by an assertion.
-    func mayBeFaulty(webhookAt time: Instant?) -> Bool {
-        test.withLock(\.lastFaultyWebhook).map { (time ?? $0) <= $0 } ?? false
-    }
+    /// Whether a fault has changed a webhook with this key, which a correct handler may refuse by an assertion.
+    func isFaulty(run: String) -> Bool { test.withLock { $0.faultyRuns.contains(run) } }
 
     /// In a world that tests share, one test's fault must not excuse the assertions of the next.
-    func endSharedTest() { test.withLock { if !$0.hasBegun { $0.lastFaultyWebhook = nil } } }
+    func endSharedTest() { test.withLock { if !$0.hasBegun { $0.faultyRuns = [] } } }
 
     func noteVerdict() { test.withLock { $0.hasVerdict = true } }
 
     private func noteFaults(of delivery: Delivery) {
-        let isRetry = delivery.cause.attempt > 1 && test.withLock(\.lastFaultyWebhook) != nil
-        guard isRetry || delivery.isCopy || !delivery.cause.faults.isEmpty else { return }
-        let time = delivery.headers[Delivery.timeHeader].flatMap(Instant.init(rfc3339:)) ?? delivery.cause.at
-        test.withLock { $0.lastFaultyWebhook = max(time, $0.lastFaultyWebhook ?? time) }
+        guard delivery.isCopy || !delivery.cause.faults.isEmpty, let run = delivery.headers[Delivery.runHeader] else {
+            return
+        }
+        test.withLock { _ = $0.faultyRuns.insert(run) }
     }
 
     func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
@@ -90,7 +87,7 @@ final class WorldReports: WorldObserver {
 
     func didReset(in turn: ObservedTurn) {
         missingHandlers.forgetJobs()
-        test.withLock { $0.lastFaultyWebhook = nil }
+        test.withLock { $0.faultyRuns = [] }
         server.redirectedWrites.stopWaiting(in: world)
     }
 

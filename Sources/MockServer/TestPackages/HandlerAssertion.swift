@@ -10,7 +10,7 @@ enum HandlerAssertion {
         }
         let body = context.call.body
         // A fault or a variant can make a correct assertion fail.
-        if !world.sweep.hasVariant, !world.reports.mayBeFaulty(webhookAt: body.instant("at")) {
+        if !world.sweep.hasVariant, !world.reports.isFaulty(run: body.text("run") ?? "") {
             world.reports.add(finding(body.text("text") ?? ""))
         }
         return ControlResponse.done

@@ -47,8 +47,10 @@ class Response:
 class Handling:
     """One call of the handler, including the background work that follows its response."""
 
-    def __init__(self, webhook: Webhook, is_urgent: bool) -> None:
+    def __init__(self, webhook: Webhook, is_urgent: bool, run: Optional[str] = None) -> None:
         self.webhook = webhook
+        #: The server's name for the webhook.
+        self.run = run
         #: Whether the webhook must be handled at once, without waiting for the test to call `advance`.
         self.is_urgent = is_urgent
         #: This is None until the handler has sent a complete response.
@@ -59,7 +61,7 @@ class Handling:
         self.scope: dict[str, Any] = {}
         #: The exceptions of the handler and its background work, even those the framework turned into a response.
         self.errors: list[BaseException] = []
-        #: An assertion that the application's error handler has taken. With a 4xx it is a validation, no error.
+        #: An assertion that the application's error handler has taken.
         self.caught_assertion: Optional[AssertionError] = None
         #: Whether a synchronous handler was called on a thread that has a running event loop.
         self.is_inside_loop = False
@@ -75,10 +77,15 @@ class Handling:
     def is_responded(self) -> bool:
         return self.response is not None
 
+    @property
+    def is_refused(self) -> bool:
+        """Whether the response is a 4xx. A failed assertion is then a validation."""
+        return self.response is not None and self.response.status in range(400, 500)
+
     def respond(self, response: Response) -> None:
         """The first complete response counts, whatever happens afterwards."""
         self.response = self.response or response
-        if self.response.status not in range(400, 500):
+        if not self.is_refused:
             self.note(self.caught_assertion)
         self._responded.set()
 

@@ -31,8 +31,9 @@ _URGENT = "x-mock-urgent"
 _ORIGIN = "x-mock-origin"
 #: If the world sets a webhook timeout, this header holds it in milliseconds, or `none`.
 _TIMEOUT = "x-mock-timeout"
-_NOW = "x-mock-now"
 _USUAL_TIMEOUT = 30_000
+#: This header names the webhook to the server.
+_RUN = "x-mock-run"
 #: A receiver keeps this many exceptions, and drops the oldest.
 MOST_ERRORS = 100
 
@@ -110,11 +111,11 @@ class Receiver:
 
         A complete response is sent shortly before the server's timeout, even if work is still running.
         """
-        urgency, origin, timeout = webhook.take_headers(_URGENT, _ORIGIN, _TIMEOUT)
+        urgency, origin, timeout, run = webhook.take_headers(_URGENT, _ORIGIN, _TIMEOUT, _RUN)
         scheme, _, executor_host = (origin or "http://").partition("://")
         webhook.scheme, webhook.host = self.target.scheme or scheme, self.target.host
         restore_redirected(webhook)
-        handling = Handling(webhook, is_urgent=urgency is not None)
+        handling = Handling(webhook, is_urgent=urgency is not None, run=run)
 
         seconds = None if timeout == "none" else int(timeout or _USUAL_TIMEOUT) / 1000
         margin = min(1.0, seconds / 4) if seconds else 0
@@ -152,6 +153,5 @@ class Receiver:
             self.errors = [*self.errors, *handling.errors][-MOST_ERRORS:]
             self.advice = self.advice.union(advice_for(self.target, handling))
         for each in handling.errors:
-            if isinstance(each, AssertionError):
-                at = next((value for name, value in handling.webhook.headers if name.lower() == _NOW), None)
-                self._report_assertion(each, at)
+            if isinstance(each, AssertionError) and not handling.is_refused:
+                self._report_assertion(each, handling.run)
