@@ -64,7 +64,7 @@ class Handlers {
       const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
-      taken = undefined;
+      if (taken === error) taken = undefined;
       this.#note(error, run);
       this.#sweep.noteHandlerError(response, error);
       if (response.headersSent) response.destroy();

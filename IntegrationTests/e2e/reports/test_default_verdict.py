@@ -122,6 +122,7 @@ def test_right_with_retries(scheduler0_mock):
     send(scheduler0_mock, "jobs", {{**JOB, "retryMax": 3, "startDate": "2026-01-01T09:00:00Z"}})
     scheduler0_mock.advance(days=1)
     assert len(scheduler0_mock.deliveries()) > 3
+    scheduler0_mock.call("POST", "deliveries/1/send")
 
 def test_right_under_a_fault(scheduler0_mock):
     scheduler0_mock.fault("wrong-secret")

@@ -10,7 +10,7 @@ extension World {
         guard let executor, executor.type == .webhookURL else { return again(delivery, at: engine.clock.latest) }
         let wasAwaited = delivery.headers.contains { $0.name == Delivery.urgentHeader }
         var copy = WebhookCall(executor: executor, api: scheduler0)
-            .delivery(id: delivery.id, body: .null, isAwaited: wasAwaited)
+            .delivery(id: delivery.id, body: (try? JSON.parse(delivery.body)) ?? .null, isAwaited: wasAwaited)
         (copy.body, copy.cause) = (delivery.body, delivery.cause)
         return again(copy, at: engine.clock.latest)
     }
