@@ -81,7 +81,7 @@ import WireJSON
         let response = test.call("GET", "/executors/99")
         #expect(response.status == 200 && test.differences == [])
         let names = response.headers.first { $0.name == "X-Mock-Quirks" }?.value
-        #expect(names == "zero-dates, unknown-executor-is-zero")
+        #expect(names == "unknown-executor-is-zero, zero-dates")
     }
 
     private static let job: JSONObject = [

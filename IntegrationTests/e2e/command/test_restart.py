@@ -25,7 +25,7 @@ def test_a_restart_is_no_reason_to_replace_a_recording(cli, tmp_path, clock):
         server.world().call("POST", "sentence", {"text": "daily"})
         refused = cli("save", file.name, "--url", server.url)
         assert (refused.returncode, file.read_text()) == (2, good)
-        assert "nothing has happened in this world since it was started" in refused.stderr
+        assert "nothing has happened in this world since its recording began" in refused.stderr
         cli("advance", "1d", "--url", server.url, check=True)
         cli("save", file.name, "--url", server.url, check=True)
     assert file.read_text() != good

@@ -98,6 +98,9 @@ def test_the_quirks_that_a_test_met_are_listed(scheduler0_mock):
     assert met() == []
     send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "0 9 * * *"}])
     send(scheduler0_mock, "GET", "/api/v1/jobs/1")
+    assert met() == ["cron-seconds-first", "first-run-at-once"]
+    assert "as the real server does:\n  zero-dates" in report(scheduler0_mock)
+    send(scheduler0_mock, "GET", "/api/v1/healthcheck")
     assert met() == ["cron-seconds-first", "first-run-at-once", "zero-dates", "last-execution-unset"]
     scheduler0_mock.reset()
     assert met() == []

@@ -42,7 +42,7 @@ enum SeedControl {
 
     private static func replaceSeed(of world: World, with seed: JSON) throws(ControlError) {
         do { _ = try world.replaceSeed(with: .document(seed, name: "seed")) } catch {
-            throw ControlError(status: 422, error: "\(error)", hint: "nothing was changed")
+            throw ControlError(status: 400, error: "\(error)", hint: "nothing was changed")
         }
     }
 

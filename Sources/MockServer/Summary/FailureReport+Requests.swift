@@ -77,8 +77,10 @@ extension FailureReport {
     private var quirksOfLastResponse: [Quirk] { requests.last?.row.notes.quirks ?? [] }
 
     var lastQuirks: [String] {
-        section(
-            "in its last response, the mock did as the real server does:", quirksOfLastResponse.reversed().map(lines))
+        // Unset dates are in most responses, so they are the least likely cause.
+        let dates = quirksOfLastResponse.filter { $0 == .zeroDates || $0 == .lastExecutionUnset }
+        let others = quirksOfLastResponse.reversed().filter { !dates.contains($0) }
+        return section("in its last response, the mock did as the real server does:", (others + dates).map(lines))
     }
 
     private func lines(of quirk: Quirk) -> [String] { ["  \(quirk.explanation)"] + details([quirk.facts.instead]) }

@@ -5,15 +5,12 @@ extension Differences {
     func markUnsetDates(in response: HTTPResponse, of quirks: Set<Quirk>) {
         guard case .json(let body) = response.body else { return }
         let unset = JSON.string(WrittenDate.unset)
-        let earlier = exchange(&quirksOfRequest, with: [])
         if quirks.contains(.zeroDates), body.hasField(where: { $1 == unset }) { markTriggered(.zeroDates, of: quirks) }
         if quirks.contains(.lastExecutionUnset),
             body.hasField(where: { $0 == "lastExecutionDate" && ($1 == unset || $1.isNull) })
         {
             markTriggered(.lastExecutionUnset, of: quirks)
         }
-        // A failure report begins with the last quirk, and these are the least likely cause.
-        quirksOfRequest += earlier
     }
 }
 
