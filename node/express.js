@@ -1,22 +1,27 @@
 // Shows the errors that an Express application handles itself, for which it has no event.
 "use strict";
 
-const ON_ERROR = Symbol("scheduler0-mock");
+const ON_ERROR = Symbol("scheduler0-mock"), PARAMS = Symbol("params");
+// All requests share these functions, so that the engine gives them one shape.
+const PARAMS_TRAP = {
+  configurable: true,
+  get() {
+    return this[PARAMS];
+  },
+  set(params) {
+    if (typeof this.app === "function") watchLayers(this.app);
+    if (!(PARAMS in this)) Object.defineProperty(this, "params", { ...PARAMS_TRAP, enumerable: true });
+    this[PARAMS] = params;
+  },
+};
 
 /**
  * Express sets `params` before it calls a handler. That reveals the application, also behind a function of the test's.
  * @param {import("node:http").IncomingMessage} request @param {(error: unknown) => void} onError
  */
 function watchExpressErrors(request, onError) {
-  Object.defineProperty(request, ON_ERROR, { value: onError });
-  const trap = (value, enumerable) => Object.defineProperty(request, "params", {
-    configurable: true, enumerable, get: () => value,
-    set(params) {
-      if (typeof request.app === "function") watchLayers(request.app);
-      trap(params, true);
-    },
-  });
-  trap(undefined, false);
+  request[ON_ERROR] = onError;
+  Object.defineProperty(request, "params", PARAMS_TRAP);
 }
 
 /**
