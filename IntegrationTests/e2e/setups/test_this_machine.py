@@ -96,7 +96,7 @@ def test_the_shells_variables_lead_to_the_tests_world(pytester, monkeypatch, arg
 
 
 AT_IMPORT = """
-import asyncio, os, subprocess, sys, urllib.request
+import asyncio, os, subprocess, urllib.request
 from concurrent.futures import ThreadPoolExecutor
 import httpx, pytest, requests, uvloop
 from scheduler0_mock import Server
@@ -218,6 +218,114 @@ def test_a_client_from_before_the_world_cannot_reach_the_shells_server(pytester,
     assert [path for path in paths if "/__admin/" not in path] == ["/allowed"] * 8
     result.assert_outcomes(passed=12, failed=14, errors=1)
     assert "scheduler0_mock_environment" in result.stdout.str()
+
+
+POOL_TASKS = """
+import os, httpx, requests
+
+URL = os.environ["SCHEDULER0_BASE_URL"]
+CLIENTS = [requests.Session(), httpx.Client()]
+
+def variables():
+    return os.environ["SCHEDULER0_BASE_URL"], os.environ["SCHEDULER0_API_SECRET"]
+
+def get(client, url):
+    CLIENTS[client].get(url)
+"""
+POOLS = """
+import functools, multiprocessing, os
+from concurrent.futures import ProcessPoolExecutor
+import pytest
+from tasks import URL, get, variables
+
+def new_pool(method, name=""):
+    return ProcessPoolExecutor(1, multiprocessing.get_context(method))
+
+kept_pool = functools.cache(new_pool)
+pytestmark = pytest.mark.parametrize("method", ["fork", "forkserver", "spawn"])
+
+def without_a_world(method):
+    with new_pool(method) as new:
+        for pool in kept_pool(method, "of one kind"), new:
+            assert pool.submit(variables).result() == (URL, "hush")
+            for client in 0, 1:
+                pool.submit(get, client, URL + "/allowed").result()
+
+def with_a_world(method, scheduler0_mock):
+    with new_pool(method) as new:
+        for pool in kept_pool(method, "of both kinds"), new:
+            for client in 0, 1:
+                assert "SCHEDULER0_BASE_URL" in str(pool.submit(get, client, URL + "/leak").exception())
+                pool.submit(get, client, scheduler0_mock.url + "/__admin/clock").result()
+            assert pool.submit(variables).result() == (scheduler0_mock.url, "api-secret")
+
+def test_a_pool_is_started(method):
+    if os.environ["ORDER"] == "1":
+        assert kept_pool(method, "of both kinds").submit(variables).result() == (URL, "hush")
+        kept_pool(method, "of both kinds").submit(get, 0, URL + "/allowed").result()
+
+def test_a_variable_of_the_tests_own(method, monkeypatch, scheduler0_mock):
+    monkeypatch.setenv("SCHEDULER0_BASE_URL", "own")
+    with new_pool(method) as pool:
+        assert pool.submit(variables).result()[0] == "own"
+
+test_1, test_2 = [without_a_world, with_a_world][::int(os.environ["ORDER"])]
+test_3, test_4 = test_1, test_2
+
+def test_a_task_may_be_left_from_a_world(method):
+    assert "SCHEDULER0_BASE_URL" in str(kept_pool(method, "of both kinds").submit(get, 0, URL + "/leak").exception())
+"""
+
+
+@pytest.mark.parametrize("order, arguments, allowed", [("1", ["-k", "not own"], 27), ("-1", ["-n1"], 24)])
+def test_a_process_pool_follows_the_tests_world(pytester, monkeypatch, order, arguments, allowed):
+    paths = []
+    with receiver(lambda request: (paths.append(request.path), request.reply())) as production:
+        monkeypatch.setenv("SCHEDULER0_BASE_URL", production.url)
+        monkeypatch.setenv("SCHEDULER0_API_SECRET", "hush")
+        monkeypatch.setenv("ORDER", order)
+        pytester.makepyfile(tasks=POOL_TASKS, test_pools=POOLS)
+        result = pytester.runpytest_subprocess(*arguments)
+    assert (paths, result.ret) == (["/allowed"] * allowed, 0)
+
+
+LEFT_RUNNING = """
+import asyncio, os, threading
+from concurrent.futures import ThreadPoolExecutor
+import pytest, requests
+
+is_over, pool, loop, left = threading.Event(), ThreadPoolExecutor(1), asyncio.new_event_loop(), []
+
+def get(path):
+    requests.get(os.environ["SCHEDULER0_BASE_URL"] + path, timeout=10)
+
+@pytest.fixture(scope="module")
+def shared():
+    with ThreadPoolExecutor(1) as started:
+        started.submit(print).result()
+        yield started
+
+def test_with_a_world(scheduler0_mock, shared):
+    loop.run_until_complete(loop.run_in_executor(None, print))
+    pool.submit(is_over.wait, 10)
+    left.append(pool.submit(get, "/leak"))
+
+def test_without_a_world(shared):
+    is_over.set()
+    assert "SCHEDULER0_BASE_URL" in str(left[0].exception())
+    shared.submit(get, "/allowed").result()
+    loop.run_until_complete(loop.run_in_executor(None, get, "/allowed"))
+    loop.close()
+"""
+
+
+def test_a_thread_that_outlives_its_world_cannot_reach_the_shells_server(pytester, monkeypatch):
+    paths = []
+    with receiver(lambda request: (paths.append(request.path), request.reply())) as production:
+        monkeypatch.setenv("SCHEDULER0_BASE_URL", production.url)
+        pytester.makepyfile(LEFT_RUNNING)
+        result = pytester.runpytest_subprocess()
+    assert (paths, result.ret) == (["/allowed"] * 2, 0)
 
 
 def test_the_shells_server_may_be_the_mock_of_the_run(pytester, monkeypatch):

@@ -10,7 +10,7 @@ import pytest
 
 from ..files import real_files
 from ..receivers import threads  # noqa: F401 (imported before a fixture can patch `threading`)
-from . import hooks, shell_variables
+from . import hooks, shell_values
 from .keys import WORLDS
 from .options import (
     EXEC, MARKER, SETTINGS, add_options, check_switches, check_tls, detect_exec, environment_lines, fail,
@@ -36,11 +36,14 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Runs before pytest-django reads its settings."""
     detect_exec(early_config)
     limit_webhook_hosts(early_config)
-    shell_variables.watch(early_config)
     if lines := environment_lines(early_config):
         from .environment import Environment
 
         early_config.pluginmanager.register(Environment(early_config, lines))
+    elif not early_config.stash[EXEC] and (given := shell_values.from_shell()):
+        from .shell_variables import ShellVariables
+
+        early_config.pluginmanager.register(ShellVariables(early_config, given))
 
 
 def pytest_configure(config: pytest.Config) -> None:

@@ -8,11 +8,11 @@ import os
 import re
 import sys
 import threading
-from contextlib import suppress
-from typing import Any
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any, Optional
 from urllib.parse import urlsplit
-
-import pytest
+from weakref import WeakSet
 
 from .. import observers
 from ..files import real_files
@@ -22,6 +22,12 @@ __tracebackhide__ = True
 _HOST_HEADER = re.compile(rb"[A-Z]+ \S+ HTTP/1\.[01](?:\r\n[^\r]+)*?\r\nHost: ([^\r]+)")
 _REQUEST = "a request to"
 _URL_HOST = re.compile(r"https?://(?:[^/\s]*@)?([\w.:-]+)")
+#: An event loop starts these when it first needs them, and keeps them for whichever test awaits something next.
+_THREADS_OF_LOOPS = ("asyncio_", "AnyIO worker")
+
+
+def _other_threads() -> set[threading.Thread]:
+    return set(threading.enumerate()) - {threading.current_thread()}
 
 
 def _address(host: object, port: object) -> tuple[str, str]:
@@ -31,6 +37,17 @@ def _address(host: object, port: object) -> tuple[str, str]:
 
 class ShellServer:
     def __init__(self, url: str) -> None:
+        self.set_url(url)
+        self._clients = UnauditedClients(self._check_host)
+        self._is_hooked = False
+        #: The threads that may serve other tests, and those that a test with a world has left running.
+        self._shared_threads: set[threading.Thread] = set()
+        self._left_threads: WeakSet[threading.Thread] = WeakSet()
+        #: In a child process, this says whether the server is off limits to the running test.
+        self._ask_parent: Optional[Callable[[], bool]] = None
+        self.is_blocked = False
+
+    def set_url(self, url: str) -> None:
         self._host, self._port, self._authority = "", 0, ""
         with suppress(ValueError):  # No client can reach such a URL.
             parts = urlsplit(url)
@@ -38,27 +55,47 @@ class ShellServer:
             self._host, self._authority = parts.hostname or "", parts.netloc.rpartition("@")[2].lower()
         self._address = _address(self._host, self._port)
         #: How a `Host` header or a URL may name it.
-        self._names = {self._authority, f"{self._host}:{self._port}", *[self._host] * (self._port in (80, 443))}
-        self._clients = UnauditedClients(self._check_host)
-        self._is_hooked = False
-        self._process = os.getpid()
-        self._older_threads: set[threading.Thread] = set()
-        self.is_blocked = False
+        self._names = {self._authority, f"{self._host}:{self._port}"}
+        if self._port in (80, 443):
+            self._names.add(self._host)
 
     def block(self, is_blocked: bool) -> None:
-        if is_blocked and not self.is_blocked and self._host and not self._is_mock():
-            self._end_connections()
-            self._older_threads = set(threading.enumerate()) - {threading.current_thread()}
-            if not self._is_hooked:  # A hook cannot be removed, so a run without worlds gets none.
-                self._is_hooked = True
-                sys.addaudithook(self._audit)
+        self._ask_parent = None  # A plugin may run a whole test in a forked process.
+        if is_blocked and not self.is_blocked:
+            self._shared_threads = _other_threads()
+            if self._host and not self._is_mock():
+                self._end_connections()
+        elif self.is_blocked and not is_blocked:
+            new = _other_threads() - self._shared_threads
+            self._left_threads.update(each for each in new if not each.name.startswith(_THREADS_OF_LOOPS))
         self.is_blocked = is_blocked
-        if is_blocked and self._is_hooked:
-            self._clients.watch()
+        if self.is_off_limits:
+            self._watch()
+
+    @contextmanager
+    def sharing_new_threads(self) -> Iterator[None]:
+        earlier = _other_threads()
+        yield
+        self._shared_threads |= _other_threads() - earlier
+
+    def follow(self, ask_parent: Callable[[], bool]) -> None:
+        """Call this in a child process."""
+        if self._host:
+            self._ask_parent = ask_parent
+            self._watch()
 
     @property
     def is_off_limits(self) -> bool:
-        return self.is_blocked and not self._is_mock()
+        if self._ask_parent:
+            return self._ask_parent()
+        is_blocked = self.is_blocked or threading.current_thread() in self._left_threads
+        return is_blocked and bool(self._host) and not self._is_mock()
+
+    def _watch(self) -> None:
+        if not self._is_hooked:  # A hook cannot be removed, so a run without worlds gets none.
+            self._is_hooked = True
+            sys.addaudithook(self._audit)
+        self._clients.watch()
 
     def _is_mock(self) -> bool:
         return self._address in {_address(*each) for each in tuple(observers.mock_addresses)}
@@ -82,7 +119,7 @@ class ShellServer:
             connection.detach()
 
     def _audit(self, event: str, arguments: tuple[Any, ...]) -> None:
-        if not self.is_blocked:
+        if not (self.is_blocked or self._ask_parent or self._left_threads):
             return
         if event == "socket.getaddrinfo":
             self._check_address(*arguments[:2])
@@ -108,12 +145,15 @@ class ShellServer:
     def _refuse(self, subject: str) -> None:
         message = (
             f"{subject} {self._authority} was stopped, because that server is the one in the shell's "
-            "SCHEDULER0_BASE_URL, and this test, or one that shares this fixture, has a mock world. Give the "
-            "application the world's URL, or set scheduler0_mock_environment = true in pytest's ini file, which leads "
-            "every test to the mock, also if the variable is read at import. If only tests without a world need that "
-            "server, keep their fixtures apart. If this test needs it, give the variable another name."
+            "SCHEDULER0_BASE_URL, and this test, or one that shares this fixture, thread or process, has a mock world. "
+            "Give the application the world's URL, or set scheduler0_mock_environment = true in pytest's ini file, "
+            "which leads every test to the mock, also if the variable is read at import. If only tests without a world "
+            "need that server, give them fixtures and pools of their own. If this test needs it, give the variable "
+            "another name."
         )
-        # An older thread may serve other tests, so it has to survive. A forked process could not send a failure back.
-        if threading.current_thread() in self._older_threads or os.getpid() != self._process:
+        # A shared thread has to survive. A child process, or a thread whose test has ended, could not report a failure.
+        if threading.current_thread() in self._shared_threads or self._ask_parent or not self.is_blocked:
             raise ConnectionRefusedError(message)
+        import pytest  # A child process need not load it.
+
         pytest.fail(message)  # An application would catch an ordinary error, and try again or go on.

@@ -4,10 +4,10 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable, Mapping
-from functools import wraps
 from typing import Any, Optional
 
-__tracebackhide__ = True
+from ..patching import call_before
+
 #: A test may have replaced it by the time that it takes a world.
 _POPEN = subprocess.Popen
 Variables = Mapping[str, str]
@@ -17,21 +17,13 @@ class ShellSubprocesses:
     def __init__(self, replacement: Callable[[Variables], Optional[Variables]]) -> None:
         """`replacement` gets a subprocess's environment, and returns another one or None."""
         self._replacement = replacement
-        self._watched: set[tuple[type, str]] = set()
 
     def watch(self) -> None:
-        methods: list[tuple[type, str]] = [(_POPEN, "__init__")]
+        call_before(_POPEN, "__init__", self._replace)
         if loop := getattr(sys.modules.get("uvloop"), "Loop", None):  # It does not use `Popen`.
-            methods += [(loop, "subprocess_exec"), (loop, "subprocess_shell")]
-        for owner, name in set(methods) - self._watched:
-            setattr(owner, name, self._replacing(getattr(owner, name)))
-        self._watched.update(methods)
+            call_before(loop, "subprocess_exec", self._replace)
+            call_before(loop, "subprocess_shell", self._replace)
 
-    def _replacing(self, start: Callable[..., Any]) -> Callable[..., Any]:
-        @wraps(start)
-        def starting(*arguments: Any, **options: Any) -> Any:
-            if variables := self._replacement(os.environ if options.get("env") is None else options["env"]):
-                options["env"] = variables
-            return start(*arguments, **options)
-
-        return starting
+    def _replace(self, arguments: tuple[Any, ...], options: dict[str, Any]) -> None:
+        if variables := self._replacement(os.environ if options.get("env") is None else options["env"]):
+            options["env"] = variables

@@ -5,8 +5,10 @@ Each method lies below those that stub libraries replace, so a stubbed request d
 
 import sys
 from collections.abc import Callable
-from functools import wraps
+from functools import partial
 from typing import Any
+
+from ..patching import call_before
 
 __tracebackhide__ = True
 
@@ -37,15 +39,9 @@ class UnauditedClients:
         for each in tuple(self._unwatched):
             module, kind, name, host_of = each
             owner = getattr(sys.modules.get(module), "__dict__", {}).get(kind)
-            if hasattr(owner, name):
+            if call_before(owner, name, partial(self._check, host_of)):
                 self._unwatched.discard(each)
-                setattr(owner, name, self._checking(getattr(owner, name), host_of))
 
-    def _checking(self, send: Callable[..., Any], host_of: Callable[[Any], str]) -> Callable[..., Any]:
-        @wraps(send)
-        def checking(client: object, *arguments: Any, **keywords: Any) -> Any:
-            if arguments:
-                self._check_host(host_of(arguments[0]))
-            return send(client, *arguments, **keywords)
-
-        return checking
+    def _check(self, host_of: Callable[[Any], str], arguments: tuple[Any, ...], keywords: dict[str, Any]) -> None:
+        for request in arguments[1:2]:
+            self._check_host(host_of(request))
