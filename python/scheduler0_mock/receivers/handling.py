@@ -63,6 +63,8 @@ class Handling:
         self.errors: list[BaseException] = []
         #: An assertion that the application's error handler has taken.
         self.caught_assertion: Optional[AssertionError] = None
+        #: A test file's `assert` that has failed, whoever has caught it.
+        self.failed_assert: Optional[AssertionError] = None
         #: Whether a synchronous handler was called on a thread that has a running event loop.
         self.is_inside_loop = False
         #: Whether an ASGI application was called without the state of a lifespan.
@@ -88,6 +90,12 @@ class Handling:
         if not self.is_refused:
             self.note(self.caught_assertion)
         self._responded.set()
+
+    def finish(self) -> None:
+        """Code that catches an `assert` has dealt with it, unless the webhook then fails."""
+        has_failed = self.response is not None and self.response.status >= 500
+        if has_failed and not any(isinstance(each, AssertionError) for each in self.errors):
+            self.note(self.failed_assert)
 
     def wait_for_response(self, seconds: float) -> None:
         if self._responded.wait(seconds):

@@ -149,6 +149,7 @@ class Receiver:
         except BaseException as error:
             handling.note(error)
             handling.respond(Response(500, body=f"{type(error).__name__}: {error}".encode(errors="replace")))
+        handling.finish()
         with self._lock:
             self.errors = [*self.errors, *handling.errors][-MOST_ERRORS:]
             self.advice = self.advice.union(advice_for(self.target, handling))
