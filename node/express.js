@@ -25,20 +25,18 @@ function watchExpressErrors(request, onError) {
 }
 
 /**
- * A layer passes whatever its handler throws to `next`.
+ * An error reaches a handler for errors only through this method of its layer.
  * @param {Function} application
  */
 function watchLayers(application) {
   const router = application.lazyrouter ? application._router : application.router;
   const layers = Object.getPrototypeOf(router?.stack?.[0] ?? {});
-  const name = ["handleRequest", "handle_request"].find((each) => layers[each]), handle = layers[name];
+  const name = ["handleError", "handle_error"].find((each) => layers[each]), handle = layers[name];
   if (!handle || layers[ON_ERROR]) return;
   layers[ON_ERROR] = true;
-  layers[name] = function (request, response, next) {
-    return handle.call(this, request, response, !request[ON_ERROR] ? next : (error) => {
-      request[ON_ERROR](error);
-      return next(error);
-    });
+  layers[name] = function (error, request, response, next) {
+    request[ON_ERROR]?.(error);
+    return handle.call(this, error, request, response, next);
   };
 }
 

@@ -3,6 +3,7 @@
 const { Buffer } = require("node:buffer");
 const { once } = require("node:events");
 const http = require("node:http");
+const { collectingErrors, isAssertion } = require("./assertions.js");
 const { watchExpressErrors } = require("./express.js");
 
 // The server limits the size of a verdict's request.
@@ -55,41 +56,45 @@ class Handlers {
    */
   async #call(listener, request, response) {
     if (!accept(request, response)) return;
-    const run = request.headers["x-mock-run"];
-    let taken;
-    watchExpressErrors(request, (error) => (taken = [error, error?.cause].find(isAssertion) ?? taken));
-    // With a 4xx, an assertion that an error handler has taken is a validation.
-    response.once("finish", () => taken && Math.floor(response.statusCode / 100) !== 4 && this.#note(taken, run));
+    const run = request.headers["x-mock-run"], created = [], takenByExpress = [];
+    let thrown;
+    watchExpressErrors(request, (error) => takenByExpress.push(error, error?.cause));
+    response.once("finish", () => {
+      // Other code that catches an assertion has dealt with it, unless the webhook then fails.
+      const caught = [...response.statusCode >= 500 ? created : [], ...takenByExpress].findLast(isAssertion);
+      if (caught && !isAssertion(thrown) && !isValidation(response)) this.#note(caught, response, run);
+    });
     try {
-      const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
+      const handle = () => this.#sweep.whileHandling(request, response, () => listener(request, response));
+      const result = await collectingErrors(request, response, created, handle);
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
-      if (taken === error) taken = undefined;
-      this.#note(error, run);
+      thrown = error;
       this.#sweep.noteHandlerError(response, error);
       if (response.headersSent) response.destroy();
       else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
+      this.#note(error, response, run);
     }
   }
 
-  /** @param {unknown} error @param {string} [run] Names the webhook to the server. */
-  #note(error, run) {
+  /** @param {unknown} error @param {http.ServerResponse} response @param {string} [run] The server's name for it. */
+  #note(error, response, run) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
     const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
     if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
     this.#errorsByPlace.get(place).count += 1;
     // If the server is gone, the request for the verdict says so.
     const report = () => this.#reportAssertion({ text, run }).catch(() => {});
-    if (isAssertion(error)) this.#reported = this.#reported.then(report);
+    if (isAssertion(error) && !isValidation(response)) this.#reported = this.#reported.then(report);
   }
 }
 
 /**
- * Jest's errors have a `matcherResult`. Those of node:assert, Chai and Vitest have this name.
- * @param {unknown} error
+ * With a 4xx, a failed assertion is the handler's way to refuse a request.
+ * @param {http.ServerResponse} response
  */
-function isAssertion(error) {
-  return error?.name === "AssertionError" || error?.matcherResult !== undefined;
+function isValidation(response) {
+  return response.statusCode >= 400 && response.statusCode < 500;
 }
 
 /**

@@ -39,27 +39,51 @@ def node(request):
     return "node" if request.param == "installed" else newer_tool("nodejs=24", "node")
 
 
-ERROR_HANDLER = """
-const assert = require("node:assert"), { test } = require("node:test"), express = require("express");
-for (const status of [200, 400, 500]) {
-  test(`status ${status}`, async (t) => {
-    const world = await require("scheduler0-mock").newWorld(t);
-    const hooks = express.Router().post("/hook", () => assert.fail("no card"));
-    const app = express().use(hooks).use((error, _, response, next) => response.sendStatus(status));
-    await world.deliverTo(status === 200 ? app : (request, response) => app(request, response), "/hook");
+CAUGHT = """
+const assert = require("node:assert"), express = require("express");
+const test = globalThis.test ?? require("node:test"), { withWorld } = require("scheduler0-mock");
+const fail = () => (globalThis.expect ? expect(1).toBe(2) : assert.equal(1, 2));
+const catching = (app, status) => app.use((e, _, response, next) => response.sendStatus(status));
+const HANDLERS = {
+  route: (status) => catching(express().use(express.Router().post("/hook", fail)), status),
+  wrapped: (status) => (request, response) => HANDLERS.route(status)(request, response),
+  param: (status) => catching(express().param("a", fail).post("/:a", (_, to) => to.end()), status),
+  status: (status) => express().use((request, response, next) => {
+    try { fail(); } catch (error) { next(Object.assign(error, { status })); }
+  }),
+  listener: (status) => (request, response) => request.resume().on("end", () => {
+    try { fail(); } catch { response.writeHead(status).end(); }
+  }),
+  fetch: (status) => (request) => request.text().then(fail).catch(() => new Response(null, { status })),
+  // The assertion fails beside the webhook, as in a loop that waits for something.
+  beside: (status) => {
+    let waiting;
+    setInterval(() => {
+      try { if (waiting) fail(); } catch { waiting = void waiting.writeHead(status).end(); }
+    }, 5).unref();
+    return (request, response) => void (waiting = response);
+  },
+};
+for (const name in HANDLERS) for (const status of [200, 400, 500]) {
+  test(`${name} ${status}`, () => withWorld(async (world) => {
+    await world.deliverTo(HANDLERS[name](status), "/hook");
     await require("./job.js")(world);
     assert.equal((await world.advance("2d")).fired, 2);
-  });
+  }));
 }
 """
 
 
-def test_an_assertion_that_an_error_handler_of_express_takes_counts_unless_it_is_a_validation(project, no_options):
-    (project / "error-handler.js").write_text(ERROR_HANDLER)
-    _, output = run(project, "node", "--test", "--test-reporter=tap", "error-handler.js")
-    passed = {name: has_passed for name, (has_passed, _) in tap_results(output).items()}
-    assert passed == {"status 200": False, "status 400": True, "status 500": False}, output
-    assert "handler-assertion" in output
+@pytest.mark.parametrize("runner", ["node:test", "chai", "jest"])
+def test_a_caught_assertion_counts_with_a_5xx_or_in_express_but_never_with_a_4xx(project, no_options, node, runner):
+    source = CAUGHT.replace('require("node:assert")', 'require("chai").assert') if runner == "chai" else CAUGHT
+    (project / "caught.spec.js").write_text(source)
+    command = [node, *JEST[1:], "--verbose"] if runner == "jest" else [node, "--test", "--test-reporter=tap"]
+    _, output = run(project, *command, "caught.spec.js")
+    failed = re.findall(r"^ *(?:✕|not ok \d+ -) (\w+ \d+)", output, re.MULTILINE)
+    in_express = [f"{name} {status}" for name in ("route", "wrapped", "param", "status") for status in (200, 500)]
+    assert failed == [*in_express, "listener 500", "fetch 500"], output
+    assert "handler-assertion" in output and "beside 500" in output
 
 
 def test_every_way_to_fail_prints_the_report_under_node_test(project, node):
