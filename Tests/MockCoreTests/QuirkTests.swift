@@ -25,8 +25,7 @@ import WireJSON
         // Strict mode fails on the same under every profile.
         let reproduced = real.world.shared.differences.takeNews().filter(\.difference.isReproduced).map(
             \.difference.name)
-        // These two differ only when a count or the log is read, which then shows what the real server has.
-        if quirk.treatment == .reproduced, ![.attemptsArePaid, .localJobsLogFirstRun].contains(quirk) {
+        if quirk.treatment == .reproduced {
             #expect(reproduced.contains(quirk.name) == quirk.facts.isReported)
         }
         #expect(documented.world.triggeredQuirks == [])

@@ -71,9 +71,8 @@ struct DifferenceList: ParsableCommand {
         ## Quirks that are reproduced
 
         `scheduler0-mock differences` also prints what the documentation says of each. Strict mode fails a test that
-        meets one, except for the counts of `attempts-are-paid` and `local-jobs-log-first-run`. When a request creates
-        or updates a job, the mock checks its next 12 years for clock changes, distant runs and an endDate between two
-        runs.
+        meets one. When a request creates or updates a job, the mock checks its next 12 years for clock changes, distant
+        runs and an endDate between two runs.
 
         A seed's recurring job without a start, or with a past one, counts as started. So does a new job with a past
         start. The control API resumes a paused job in spite of `idle-jobs-stay-idle`. That quirk, `planned-run-stays`,

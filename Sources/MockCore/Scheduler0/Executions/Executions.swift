@@ -39,18 +39,16 @@ enum Executions {
     private static func reportLocalJobs(
         where condition: String, _ arguments: [any StoredValue], _ request: Request
     ) throws {
-        guard try unloggedLocalJobs(where: condition, arguments, atMost: 1, request) > 0 else { return }
+        guard try localJobs(where: condition, arguments, atMost: 1, request) > 0 else { return }
         request.api.report(.localJobsLogFirstRun, localJobDifference)
     }
 
-    /// Counts the first executions of local executors' jobs, which only the real server has logged.
-    private static func unloggedLocalJobs(
+    /// Counts the first executions of local executors' jobs, which the documentation does not have.
+    private static func localJobs(
         where condition: String, _ arguments: [any StoredValue], atMost: Int64 = .max, _ request: Request
     ) throws -> Int64 {
         let local = "SELECT id FROM executors WHERE type = 'local'"
-        guard !request.has(.localJobsLogFirstRun), try request.db.count("SELECT EXISTS (\(local))") > 0 else {
-            return 0
-        }
+        guard try request.db.count("SELECT EXISTS (\(local))") > 0 else { return 0 }
         let wasNeverActive = "status = 'inactive' AND date_modified IS NULL AND last_run IS NULL"
         return try request.db.count(
             """
@@ -133,7 +131,7 @@ enum Executions {
             "SELECT COUNT(*) FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'", [account])
         let left = try Quota(api: request.api, db: request.db).remaining(account: account)
         var rows = try request.db.count("SELECT COUNT(*) FROM executions WHERE account_id = ?", [account])
-        rows += try unloggedLocalJobs(where: "account_id = ?", [account], request)
+        if !request.has(.localJobsLogFirstRun) { rows += try localJobs(where: "account_id = ?", [account], request) }
         let message = "the real server sets the \(active) active jobs of the account inactive"
         // A warning is about the real server's count, which is never renewed.
         let deficit =

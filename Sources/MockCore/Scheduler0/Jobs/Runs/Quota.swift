@@ -131,6 +131,8 @@ struct QuotaLedger {
 /// Read in source: server-behaviour 6.6.
 struct RealQuotaDeficit {
     private var counts: [Int64: (count: Int64, because: Quirk)] = [:]
+    /// The accounts that have paid for a retry in the mock too. Strict mode fails on those at the same moments.
+    private var retryPayers: Set<Int64> = []
 
     mutating func add(_ count: Int64, account: Int64, because quirk: Quirk) {
         guard account != Accounts.systemID else { return }
@@ -138,18 +140,29 @@ struct RealQuotaDeficit {
         counts[account] = (Int64(clamping: sum), quirk)
     }
 
+    mutating func addPaidRetry(account: Int64) {
+        if account != Accounts.systemID { retryPayers.insert(account) }
+    }
+
     func count(account: Int64) -> Int64 { counts[account]?.count ?? 0 }
 
     /// Reports a difference if the real server would return another execution count for this account.
     func reportCount(_ api: Scheduler0, account: Int64, left: Int64) {
+        let message = "the real server has a different execution count for account \(account)"
+        if retryPayers.contains(account) { api.report(.attemptsArePaid, message) }
         guard let fewer = counts[account], fewer.count < 0 || fewer.count > 0 && left > 0 else { return }
-        _ = api.isOnElseReport(fewer.because, "the real server has a different execution count for account \(account)")
+        api.report(fewer.because, message)
     }
 
     func report(_ api: Scheduler0, account: Int64, left: Int64) {
+        var message: String {
+            "account \(account) would have no executions left on the real server, and its jobs would stop"
+        }
+        if retryPayers.contains(account), left <= (api.quirks.contains(.quotaCheckedAfterAttempt) ? 0 : 1) {
+            api.report(.attemptsArePaid, message)
+        }
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
-        let message = "account \(account) would have no executions left on the real server, and its jobs would stop"
-        _ = api.isOnElseReport(fewer.because, message)
+        api.report(fewer.because, message)
     }
 }
 

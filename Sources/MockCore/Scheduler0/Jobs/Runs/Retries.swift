@@ -84,6 +84,7 @@ extension JobRuns {
     /// Returns whether retries count against the quota.
     private func chargeRetry(of run: Run<Job>) throws -> Bool {
         guard api.markTriggered(.attemptsArePaid) else { return false }
+        api.quirkState.fewerExecutions.addPaidRetry(account: run.job.accountID)
         if !rules.chargesAfterAttempt { _ = try ledger.take(account: run.job.accountID) }
         return true
     }
