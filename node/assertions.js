@@ -2,17 +2,20 @@
 "use strict";
 const { AssertionError } = require("node:assert");
 const { AsyncLocalStorage, AsyncResource } = require("node:async_hooks");
+const { stripVTControlCharacters } = require("node:util");
 
 /** @type {AsyncLocalStorage<{ errors?: unknown[] }>} */
 const webhooks = new AsyncLocalStorage();
 let isWatching = false, openWebhooks = 0;
 
 /**
- * Jest's errors have a `matcherResult`. Those of node:assert, Chai and Vitest have this name.
+ * The errors of node:assert, Chai and Vitest have this name. Jest's have a `matcherResult` if the matcher has run.
+ * Otherwise, as for a value of the wrong type, only the message shows the call.
  * @param {unknown} error
  */
 function isAssertion(error) {
-  return error?.name === "AssertionError" || error?.matcherResult !== undefined;
+  if (error?.name === "AssertionError" || error?.matcherResult !== undefined) return true;
+  return typeof error?.message === "string" && stripVTControlCharacters(error.message).startsWith("expect(");
 }
 
 /**

@@ -86,6 +86,28 @@ def test_a_caught_assertion_counts_with_a_5xx_or_in_express_but_never_with_a_4xx
     assert "handler-assertion" in output and "beside 500" in output
 
 
+JEST_FAILURES = """
+const { withWorld } = require("scheduler0-mock");
+test.each([
+  () => expect(undefined).toMatchObject({}),
+  () => expect(Promise.resolve()).rejects.toThrow(),
+  () => expect(Promise.reject(1)).resolves.toBe(1),
+  () => Promise.reject(new Error("expected a card")),
+])("case %#", (check) => withWorld(async (world) => {
+  await world.deliverTo(async (request, response) => (await check(), response.end()), "/hook");
+  await require("./job.js")(world);
+  await world.advance("1d");
+}));
+"""
+
+
+def test_a_failure_of_jest_counts_although_it_is_a_plain_error(project, no_options, monkeypatch):
+    monkeypatch.setenv("FORCE_COLOR", "1")
+    (project / "plain.spec.js").write_text(JEST_FAILURES)
+    _, output = run(project, *JEST, "--verbose", "plain.spec.js")
+    assert re.findall("[✕✓]", output) == list("✕✕✕✓"), output
+
+
 def test_every_way_to_fail_prints_the_report_under_node_test(project, node):
     _, output = run(project, node, "--test", "--test-reporter=tap", "failures.js")
     failed = sorted(name for name, (has_passed, _) in tap_results(output).items() if not has_passed)
