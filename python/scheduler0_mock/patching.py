@@ -6,8 +6,8 @@ from typing import Any
 
 __tracebackhide__ = True
 _LISTENERS = "scheduler0_mock_listeners"
-#: Gets the arguments of a call, and may change those that are named.
-Listener = Callable[[tuple[Any, ...], dict[str, Any]], None]
+#: Gets the arguments of a call, and may change them.
+Listener = Callable[[list[Any], dict[str, Any]], None]
 
 
 def call_before(owner: object, name: str, listener: Listener) -> bool:
@@ -19,8 +19,9 @@ def call_before(owner: object, name: str, listener: Listener) -> bool:
 
     @wraps(function)
     def listened_to(*arguments: Any, **keywords: Any) -> Any:
-        listener(arguments, keywords)
-        return function(*arguments, **keywords)
+        positional = list(arguments)
+        listener(positional, keywords)
+        return function(*positional, **keywords)
 
     vars(listened_to)[_LISTENERS] = (*listeners, listener)
     setattr(owner, name, listened_to)

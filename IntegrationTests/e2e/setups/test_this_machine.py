@@ -290,42 +290,65 @@ def test_a_process_pool_follows_the_tests_world(pytester, monkeypatch, order, ar
 
 
 LEFT_RUNNING = """
-import asyncio, os, threading
+import asyncio, os, queue, threading
 from concurrent.futures import ThreadPoolExecutor
-import pytest, requests
+import anyio.from_thread, anyio.to_thread, pytest, requests
 
-is_over, pool, loop, left = threading.Event(), ThreadPoolExecutor(1), asyncio.new_event_loop(), []
+is_over, errors = threading.Event(), queue.Queue()
+older, newer, loop = ThreadPoolExecutor(1), ThreadPoolExecutor(1), asyncio.new_event_loop()
+older.submit(print).result()
 
 def get(path):
     requests.get(os.environ["SCHEDULER0_BASE_URL"] + path, timeout=10)
 
+def leak():
+    is_over.wait(10)
+    try:
+        get("/leak")
+    except requests.ConnectionError as error:
+        errors.put(error)
+
+def later(start):
+    threading.Thread(target=lambda: (is_over.wait(10), start())).start()
+
 @pytest.fixture(scope="module")
-def shared():
-    with ThreadPoolExecutor(1) as started:
-        started.submit(print).result()
+def portal():
+    with anyio.from_thread.start_blocking_portal() as started:
         yield started
 
-def test_with_a_world(scheduler0_mock, shared):
-    loop.run_until_complete(loop.run_in_executor(None, print))
-    pool.submit(is_over.wait, 10)
-    left.append(pool.submit(get, "/leak"))
+@pytest.fixture(scope="module")
+def worker():
+    paths = queue.Queue()
+    thread = threading.Thread(target=lambda: get(paths.get(timeout=10)))
+    thread.start()
+    return lambda path: (paths.put(path), thread.join())
 
-def test_without_a_world(shared):
+def test_with_a_world(scheduler0_mock, portal, worker):
+    loop.run_until_complete(loop.run_in_executor(None, print))
+    portal.call(anyio.to_thread.run_sync, print)
+    portal.start_task_soon(asyncio.to_thread, leak)
+    older.submit(leak), newer.submit(leak)
+    later(leak), later(threading.Timer(0, leak).start), later(lambda: older.submit(leak))
+
+def test_without_a_world(portal, worker):
     is_over.set()
-    assert "SCHEDULER0_BASE_URL" in str(left[0].exception())
-    shared.submit(get, "/allowed").result()
-    loop.run_until_complete(loop.run_in_executor(None, get, "/allowed"))
+    for _ in range(6):
+        assert "SCHEDULER0_BASE_URL" in str(errors.get(timeout=5))
+    worker("/allowed")
+    portal.call(anyio.to_thread.run_sync, get, "/allowed")
+    for pool in older, newer, None:
+        loop.run_until_complete(loop.run_in_executor(pool, get, "/allowed"))
     loop.close()
 """
 
 
-def test_a_thread_that_outlives_its_world_cannot_reach_the_shells_server(pytester, monkeypatch):
+def test_work_that_outlives_its_world_cannot_reach_the_shells_server(pytester, monkeypatch):
     paths = []
     with receiver(lambda request: (paths.append(request.path), request.reply())) as production:
         monkeypatch.setenv("SCHEDULER0_BASE_URL", production.url)
         pytester.makepyfile(LEFT_RUNNING)
         result = pytester.runpytest_subprocess()
-    assert (paths, result.ret) == (["/allowed"] * 2, 0)
+    assert (paths, result.ret) == (["/allowed"] * 5, 0)
 
 
 def test_the_shells_server_may_be_the_mock_of_the_run(pytester, monkeypatch):

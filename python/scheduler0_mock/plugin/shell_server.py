@@ -8,26 +8,21 @@ import os
 import re
 import sys
 import threading
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, Optional
 from urllib.parse import urlsplit
-from weakref import WeakSet
 
 from .. import observers
 from ..files import real_files
 from .unaudited_clients import UnauditedClients
+from .world_work import WorldWork
 
 __tracebackhide__ = True
 _HOST_HEADER = re.compile(rb"[A-Z]+ \S+ HTTP/1\.[01](?:\r\n[^\r]+)*?\r\nHost: ([^\r]+)")
 _REQUEST = "a request to"
 _URL_HOST = re.compile(r"https?://(?:[^/\s]*@)?([\w.:-]+)")
-#: An event loop starts these when it first needs them, and keeps them for whichever test awaits something next.
-_THREADS_OF_LOOPS = ("asyncio_", "AnyIO worker")
-
-
-def _other_threads() -> set[threading.Thread]:
-    return set(threading.enumerate()) - {threading.current_thread()}
+_EVENTS = {"socket.getaddrinfo", "socket.connect", "http.client.send", "subprocess.Popen", "os.system", "import"}
 
 
 def _address(host: object, port: object) -> tuple[str, str]:
@@ -40,9 +35,8 @@ class ShellServer:
         self.set_url(url)
         self._clients = UnauditedClients(self._check_host)
         self._is_hooked = False
-        #: The threads that may serve other tests, and those that a test with a world has left running.
-        self._shared_threads: set[threading.Thread] = set()
-        self._left_threads: WeakSet[threading.Thread] = WeakSet()
+        self._older_threads: set[threading.Thread] = set()
+        self.work = WorldWork()
         #: In a child process, this says whether the server is off limits to the running test.
         self._ask_parent: Optional[Callable[[], bool]] = None
         self.is_blocked = False
@@ -61,22 +55,13 @@ class ShellServer:
 
     def block(self, is_blocked: bool) -> None:
         self._ask_parent = None  # A plugin may run a whole test in a forked process.
-        if is_blocked and not self.is_blocked:
-            self._shared_threads = _other_threads()
-            if self._host and not self._is_mock():
-                self._end_connections()
-        elif self.is_blocked and not is_blocked:
-            new = _other_threads() - self._shared_threads
-            self._left_threads.update(each for each in new if not each.name.startswith(_THREADS_OF_LOOPS))
+        if is_blocked and not self.is_blocked and self._host and not self._is_mock():
+            self._end_connections()
+            self._older_threads = set(threading.enumerate()) - {threading.current_thread()}
         self.is_blocked = is_blocked
-        if self.is_off_limits:
+        self.work.mark(is_blocked and bool(self._host))
+        if self._host and self.is_off_limits:
             self._watch()
-
-    @contextmanager
-    def sharing_new_threads(self) -> Iterator[None]:
-        earlier = _other_threads()
-        yield
-        self._shared_threads |= _other_threads() - earlier
 
     def follow(self, ask_parent: Callable[[], bool]) -> None:
         """Call this in a child process."""
@@ -88,8 +73,7 @@ class ShellServer:
     def is_off_limits(self) -> bool:
         if self._ask_parent:
             return self._ask_parent()
-        is_blocked = self.is_blocked or threading.current_thread() in self._left_threads
-        return is_blocked and bool(self._host) and not self._is_mock()
+        return (self.is_blocked or self.work.is_calling) and not self._is_mock()
 
     def _watch(self) -> None:
         if not self._is_hooked:  # A hook cannot be removed, so a run without worlds gets none.
@@ -119,7 +103,7 @@ class ShellServer:
             connection.detach()
 
     def _audit(self, event: str, arguments: tuple[Any, ...]) -> None:
-        if not (self.is_blocked or self._ask_parent or self._left_threads):
+        if event not in _EVENTS:
             return
         if event == "socket.getaddrinfo":
             self._check_address(*arguments[:2])
@@ -151,8 +135,8 @@ class ShellServer:
             "need that server, give them fixtures and pools of their own. If this test needs it, give the variable "
             "another name."
         )
-        # A shared thread has to survive. A child process, or a thread whose test has ended, could not report a failure.
-        if threading.current_thread() in self._shared_threads or self._ask_parent or not self.is_blocked:
+        # An older thread may serve other tests. A child process, or work whose test has ended, cannot report a failure.
+        if threading.current_thread() in self._older_threads or self._ask_parent or not self.is_blocked:
             raise ConnectionRefusedError(message)
         import pytest  # A child process need not load it.
 

@@ -24,6 +24,6 @@ class ShellSubprocesses:
             call_before(loop, "subprocess_exec", self._replace)
             call_before(loop, "subprocess_shell", self._replace)
 
-    def _replace(self, arguments: tuple[Any, ...], options: dict[str, Any]) -> None:
+    def _replace(self, arguments: list[Any], options: dict[str, Any]) -> None:
         if variables := self._replacement(os.environ if options.get("env") is None else options["env"]):
             options["env"] = variables

@@ -1,7 +1,7 @@
 """In a test that has a world, the connection variables that came from the shell never lead to production."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, nullcontext
+from contextlib import ExitStack
 from functools import partial
 from typing import TYPE_CHECKING, Any, Optional
 
@@ -108,8 +108,9 @@ class ShellVariables:
         serves_world = fixturedef in self._of_worlds or not self._holding_worlds.isdisjoint(fixturedef.argnames)
         self._set(values, is_blocked=serves_world or not is_of_shell)
         earlier, self._has_taken_world = self._has_taken_world, False
-        with self._server.sharing_new_threads() if is_of_shell else nullcontext():
-            yield
+        if is_of_shell:  # Its threads serve tests without a world too.
+            self._server.work.mark(False)
+        yield
         if self._has_taken_world:
             self._holding_worlds.add(fixturedef.argname)
         self._has_taken_world = earlier

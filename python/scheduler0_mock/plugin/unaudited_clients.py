@@ -42,6 +42,6 @@ class UnauditedClients:
             if call_before(owner, name, partial(self._check, host_of)):
                 self._unwatched.discard(each)
 
-    def _check(self, host_of: Callable[[Any], str], arguments: tuple[Any, ...], keywords: dict[str, Any]) -> None:
+    def _check(self, host_of: Callable[[Any], str], arguments: list[Any], keywords: dict[str, Any]) -> None:
         for request in arguments[1:2]:
             self._check_host(host_of(request))

@@ -23,7 +23,7 @@ def watch_error_handlers(flask_applications: Iterable[object] = ()) -> None:
         call_before(application, "handle_user_exception", _note_assertion)
 
 
-def _note_assertion(arguments: tuple[Any, ...], keywords: dict[str, Any]) -> None:
+def _note_assertion(arguments: list[Any], keywords: dict[str, Any]) -> None:
     if handling := HANDLING.get(None):
         for each in arguments:
             # A view may raise an HTTP error in the place of any other.
@@ -32,12 +32,12 @@ def _note_assertion(arguments: tuple[Any, ...], keywords: dict[str, Any]) -> Non
                     handling.caught_assertion = error
 
 
-def _watch_new_imports(arguments: tuple[Any, ...], keywords: dict[str, Any]) -> None:
+def _watch_new_imports(arguments: list[Any], keywords: dict[str, Any]) -> None:
     if HANDLING.get(None):
         watch_error_handlers()
 
 
-def _note_assert_of_test(arguments: tuple[Any, ...], keywords: dict[str, Any]) -> None:
+def _note_assert_of_test(arguments: list[Any], keywords: dict[str, Any]) -> None:
     """pytest formats the message before the exception exists, so this builds one like it."""
     rewrite = sys.modules[_REWRITE]
     # With the hook `pytest_assertion_pass`, it also formats the assertions that hold.
