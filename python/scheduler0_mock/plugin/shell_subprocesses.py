@@ -6,7 +6,7 @@ import sys
 from collections.abc import Callable, Mapping
 from typing import Any, Optional
 
-from ..patching import call_before
+from ..receivers.patching import call_before
 
 #: A test may have replaced it by the time that it takes a world.
 _POPEN = subprocess.Popen

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from ..patching import call_before
+from ..receivers.patching import call_before
 
 __tracebackhide__ = True
 

@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 from weakref import WeakSet
 
-from ..patching import call_before
+from ..receivers.patching import call_before
 
 __tracebackhide__ = True
 _IS_OF_WORLD: ContextVar[bool] = ContextVar("scheduler0_mock_is_of_world")

@@ -8,8 +8,8 @@ from collections.abc import Iterable
 from types import TracebackType
 from typing import Any
 
-from ..patching import Listener, call_before
 from .handling import HANDLING
+from .patching import Listener, call_before
 
 _REWRITE = "_pytest.assertion.rewrite"
 
