@@ -167,6 +167,33 @@ def test_the_host_of_a_tests_own_server_is_named_once(no_options, project, argum
     assert "--scheduler0-mock-webhook-hosts" in output
 
 
+OVERRIDDEN = """
+import pytest
+from scheduler0_mock import Server
+from shared import test_first
+
+@pytest.fixture(scope="session")
+def scheduler0_mock_server():
+    with Server() as server:
+        yield server
+"""
+UNUSED = """
+from scheduler0_mock import Server
+
+def test_unused_server():
+    Server().start().stop()
+"""
+
+
+@pytest.mark.parametrize("tests, summaries", [(OWN_SERVER, 1), (OVERRIDDEN, 1), (UNUSED, 0)],
+                         ids=["in a test", "of the fixture", "nothing to say"])
+def test_under_exec_pytest_sums_up_the_servers_that_exec_does_not_see(no_options, project, cli, tests, summaries):
+    project.makepyfile(test_own=tests, shared=TEST)
+    result = cli("exec", "--min-operations=0", "--", sys.executable, "-m", "pytest", "test_own.py", cwd=project.path)
+    output = result.stdout + result.stderr
+    assert result.returncode == 0 and output.count(HOST) == output.count("= scheduler0-mock =") == summaries, output
+
+
 def test_status_shows_the_list(cli, guarded, scheduler0_mock):
     with Server(webhook_hosts="app,10.0.0.0/8") as server:
         assert "only this machine and app, 10.0.0.0/8" in cli("status", "--url", server.url).stdout

@@ -31,7 +31,7 @@ class WorldsOfTest:
         # A server that the plugin started keeps one report for all its worlds. On any other server, the plugin collects
         # a report from each test's world.
         is_plugins_server = server is self._servers.own and is_ours(server)
-        collects_reports = not is_plugins_server and run_report.is_wanted(item.config)
+        collects_reports = not is_plugins_server and run_report.is_wanted(item.config, is_ours(server))
         self.next_test = NextTest(item, server, self._servers.overlap if is_plugins_server else None)
         self.verdict = Verdict(item, collects_reports)
         self._set_up = WorldSetUp(item, server, self.next_test, collects_reports)

@@ -71,12 +71,12 @@ def add_failure(config: pytest.Config, subject: str, reason: str) -> None:
     add_part(config, {"kind": "tests", "findings": [], "checks": [check]})
 
 
-def is_wanted(config: pytest.Config) -> bool:
-    """Whether the plugin collects reports.
+def is_wanted(config: pytest.Config, is_started_here: bool) -> bool:
+    """Whether the plugin collects a server's reports.
 
-    Under `scheduler0-mock exec`, which prints its own summary, it does so only if an option asks for it.
+    `scheduler0-mock exec` prints its own summary, but knows nothing of a server that the tests have started.
     """
-    return not config.stash[EXEC] or is_requested(config)
+    return not config.stash[EXEC] or is_started_here or is_requested(config)
 
 
 def is_requested(config: pytest.Config) -> bool:
@@ -188,7 +188,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
         session.exitstatus = session.exitstatus or pytest.ExitCode.TESTS_FAILED
         add_failure(config, "pytest", _LOSS)
     runs_no_test = any(config.getoption(name, False) for name in ["collectonly", "setupplan", "showfixtures"])
-    if runs_no_test or not is_wanted(config) or not (arguments or _is_remarkable(parts)):
+    if runs_no_test or not (arguments or _is_remarkable(config, parts)):
         return
     if session.exitstatus:
         add_failure(config, "pytest", f"exited with code {int(session.exitstatus)}")
@@ -198,12 +198,12 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
 
 
-def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
+def _is_remarkable(config: pytest.Config, parts: List[Dict[str, Any]]) -> bool:
     """Whether anything was found, or the mock was started and never called."""
     found = [each for part in parts for each in part["findings"] if each["severity"] != "habit"]  # Reproduced quirks.
     if found or any(part.get("unlistedHosts") or part.get("strictFailures") for part in parts):
         return True
-    if _LOST_PART in parts:
+    if _LOST_PART in parts or config.stash[EXEC]:  # Other requests may have been made.
         return False
     return bool(parts) and not any(part.get("counts", {}).get("exchanges") for part in parts)
 

@@ -165,8 +165,9 @@ class RunServers:
             return
         run_report.note_warnings(self._config, taken["warnings"])
         self._unchecked += taken["findings"]
-        for report in taken["reports"] if not watch.has_report and run_report.is_wanted(self._config) else ():
-            run_report.add_part(self._config, report)
+        if not watch.has_report and run_report.is_wanted(self._config, is_ours(server)):
+            for report in taken["reports"]:
+                run_report.add_part(self._config, report)
 
     # Findings in the watched worlds count against the test that is running, or whose fixtures are running.
 
