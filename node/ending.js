@@ -35,7 +35,7 @@ class Ending {
 
   /**
    * @param {World} world @param {import("./handlers.js").Handlers} handlers
-   * @param {boolean} hasChecks Whether the server may fail a test that has passed.
+   * @param {boolean} hasChecks Whether an option asks for a verdict, so that the test fails without one.
    */
   constructor(world, handlers, hasChecks) {
     this.#world = world;
@@ -80,12 +80,11 @@ class Ending {
   /** Judges a world that nobody has closed. It stays open, because a global teardown or a later file may use it. */
   async judgeIfOpen() {
     if (this.isClosed || this.#hasFinalVerdict) return;
-    try {
-      await this.#obey(await this.#verdict("passed", false), this.print);
-    } catch (error) {
-      // Without checks only warnings are at stake, and the suite may have stopped its server.
+    const verdict = await this.#verdict("passed", false).catch((error) => {
+      // The suite may have stopped its server.
       if (this.#hasChecks) throw error;
-    }
+    });
+    if (verdict) await this.#obey(verdict, this.print);
   }
 
   /** Prints the report, also of a world that was closed before the test was known to have failed. */

@@ -231,6 +231,22 @@ def test_strict_mode_judges_worlds_that_are_left_open(project, runner):
     assert "strict mode is on" in output and "cleaned up" in output, output
 
 
+LEFT_OPEN = """
+const test = globalThis.it ?? require("node:test"), { newWorld } = require("scheduler0-mock");
+test("schedules", async () => void await require("./job.js")(await newWorld(), process.env.SPEC));
+"""
+
+
+@pytest.mark.parametrize(
+    "runner", [["node", "--test"], JEST, MOCHA, MOCHA_WITHOUT_HOOKS], ids=["node", "jest", "mocha", "unknown-runner"]
+)
+def test_a_world_that_is_left_open_is_judged_with_no_option(project, no_options, runner):
+    (project / "open.spec.js").write_text(LEFT_OPEN)
+    succeed(project, *runner, "open.spec.js")
+    code, output = run(project, *runner, "open.spec.js", SPEC="0 9 * * *")
+    assert code == 1 and "does not show that the code works in production" in output, output
+
+
 def sweep_shared_world(project, style, node="node", **variables):
     runner = {"jest": JEST, "mocha": MOCHA}.get(style, [node])
     options = ["--budget=1", "--skip=response-lost", "--timeout=5m", "--report=json=shared.json"]
