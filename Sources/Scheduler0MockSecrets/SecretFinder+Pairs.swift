@@ -1,4 +1,4 @@
-/// Secrets whose name stands beside them: `--token x`, and `{"name": "token", "value": "x"}` in any order.
+/// Secrets whose name stands beside them: `--token x`, `[["token", "x"]]` and `{"name": "token", "value": "x"}`.
 extension SecretFinder {
     /// What the current object has had of a name and its value.
     struct Pair {
@@ -31,6 +31,24 @@ extension SecretFinder {
     }
 
     private func isDash(_ byte: UInt8) -> Bool { byte.isOne(of: "-") }
+
+    /// Takes the value of a pair in a list, as in `[["Cookie", "x"]]` or Python's `[('Cookie', 'x')]`.
+    mutating func takeListedPair(from quote: Int) {
+        func before(_ place: Int) -> Int { text.skippingBack(from: place, while: \.isBlank) - 1 }
+        func after(_ place: Int) -> Int { text.skipping(from: place + 1, while: \.isBlank) }
+        let bracket = before(quote)
+        guard text[bracket].isOne(of: "[("), text[before(bracket)].isOne(of: "[(,") else { return }
+        let endOfName = text.skipping(from: quote + 1, while: \.beginsName)
+        let comma = after(endOfName)
+        let value = after(comma)
+        guard text[endOfName].isQuote, text[comma].isOne(of: ","), text[value].isQuote,
+            SecretName(text[quote + 1..<endOfName])?.isCertain == true
+        else { return }
+        let closing = text.closingQuote(of: value)
+        guard text[after(closing)].isOne(of: "])") else { return }
+        // The pair may also be the heading of a table with two columns.
+        decoding(value + 1..<closing, .backslash) { $0.takeSecret($0.text.whole, .doubtful) }
+    }
 
     /// Notes a field `name`, `key`, `header` or `value`, and takes the value once the name is known to be a secret's.
     mutating func takePair(with field: TextField) {

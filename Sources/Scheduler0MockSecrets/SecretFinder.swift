@@ -107,6 +107,7 @@ struct SecretFinder {
     /// A string, and the value behind it if it is a secret's name.
     private mutating func scanJSONString(at start: Int) -> Int {
         let closing = text.closingQuote(of: start)
+        takeListedPair(from: start)
         // Most strings are one word, which cannot hold both a name and a value.
         if text.skipping(from: start + 1, while: \.beginsName) < closing {
             decoding(start + 1..<closing, .backslash) { $0.scan() }
@@ -143,6 +144,7 @@ struct SecretFinder {
         let next = text[start].isQuote ? start + 1 : text.endOfName(from: start)
         let word = start..<next
         takeKey(word)
+        if text[start].isQuote { takeListedPair(from: start) }
         if text[start].isOne(of: "-"),
             let end = takePrivateKey(after: word) ?? takeCurlLogin(after: word) ?? takeArgument(of: word)
         {

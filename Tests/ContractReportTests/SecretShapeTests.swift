@@ -32,6 +32,13 @@ struct SecretShapeTests {
         (#"[{"name":"token"},{"name":"a","value":"y"}]"#, #"[{"name":"token"},{"name":"a","value":"y"}]"#),
         ("- name: TOKEN\n  value: x\n- name: A\n  value: y", "- name: TOKEN\n  value: ***\n- name: A\n  value: y"),
         ("{'name': 'token', 'value': 'x'}", "{'name': 'token', 'value': '***'}"),
+        (
+            #"[["Cookie", "x"], ["Accept", "y"], ["X-Token", "z"]]"#,
+            #"[["Cookie", "***"], ["Accept", "y"], ["X-Token", "***"]]"#
+        ),
+        ("[('Authorization', 'x'), ('Accept', 'y')]", "[('Authorization', '***'), ('Accept', 'y')]"),
+        (#"{"a":["Authorization","Accept"]}"#, #"{"a":["Authorization","Accept"]}"#),
+        (#"[["token","name","age"]]"#, #"[["token","name","age"]]"#),
         ("sync --token x --to y", "sync --token *** --to y"), ("a --api-secret 'x y' b", "a --api-secret '***' b"),
         (#"["sync","--password","x","y"]"#, #"["sync","--password","***","y"]"#),
         ("a --token $T --no-password db --auth --v", "a --token $T --no-password db --auth --v"),
