@@ -127,6 +127,18 @@ import WireJSON
         #expect(standings(test, of: .cronSecondsFirst) == [.usual])
     }
 
+    /// The documentation rejects the hour 30, so the last spec was written for the real server.
+    @Test(
+        arguments: [("0 9 * * *", [.grave]), ("0 0 9 * * *", []), ("0 30 9 * *", [])]
+            as [(JSON, [Difference.Standing])])
+    func aSpecThatRunsAtOtherTimesIsGraveUnderTheServersProfileToo(spec: JSON, found: [Difference.Standing]) throws {
+        let test = try world { $0.profile = .server }
+        var job = Self.job
+        job["spec"] = spec
+        #expect(test.call("POST", "/jobs", [.object(job)]).status == 202)
+        #expect(standings(test, of: .cronSecondsFirst) == found)
+    }
+
     @Test func aRenewalNeverLowersTheCount() throws {
         let test = try world {
             $0.seed = .document(

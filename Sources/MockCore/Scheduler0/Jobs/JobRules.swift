@@ -93,11 +93,13 @@ struct JobRules {
             let success = sent.isNew ? 202 : 200
             let status = realServerAccepts ? success : 400
             _ = api.isOnElseReport(.cronLibrarySyntax, when: .status(status), at: place, message)
-        } else if isSent || sent.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
+        } else if isSent || sent.body.status != nil {
+            let isOn = api.quirks.contains(.cronSecondsFirst)
+            let documented = isOn ? try? api.quirks.without(.cronSecondsFirst).cronSpec(text) : spec
             // For an inactive job it only matters whether the spec is accepted.
-            if isActive || spec == nil || secondsFirst == nil { try compare(text, spec, secondsFirst, at: place) }
-        } else if isSent {
-            noteSecondsFirst(text)
+            if isActive || documented == nil || secondsFirst == nil {
+                try compare(text, documented, secondsFirst, at: place)
+            }
         }
         let isDocumentedSyntax = (try? api.quirks.without(.cronLibrarySyntax).cronSpec(text)) != nil
         if isSent, isDocumentedSyntax != (spec != nil) {
@@ -109,15 +111,10 @@ struct JobRules {
 
     /// Reports a spec in a seed that the real server reads differently.
     func report(seededSpec text: String) throws {
-        guard !api.quirks.contains(.cronSecondsFirst) else { return noteSecondsFirst(text) }
-        let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).storedCronSpec(text)
-        try compare(text, try? api.quirks.storedCronSpec(text), secondsFirst, at: "")
-    }
-
-    /// Marks the quirk `cron-seconds-first` as triggered if it changes the meaning of this spec.
-    private func noteSecondsFirst(_ text: String) {
         let documented = try? api.quirks.without(.cronSecondsFirst).storedCronSpec(text)
-        if documented != (try? api.quirks.storedCronSpec(text)) { api.markTriggered(.cronSecondsFirst) }
+        let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).storedCronSpec(text)
+        guard documented != secondsFirst, !api.markTriggered(.cronSecondsFirst) else { return }
+        try compare(text, documented, secondsFirst, at: "")
     }
 
     private func compare(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) throws {
@@ -142,14 +139,17 @@ struct JobRules {
             return often == oftenHere ? "at other times" : "\(often) times a day, not \(oftenHere)"
         }
         let same = fields.count == 5 ? "; `0 \(text)` is the same in both" : ""
-        _ = api.isOnElseReport(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
+        // No response shows the wrong times, so they are a finding even where they are reproduced.
+        api.markTriggered(.cronSecondsFirst)
+        api.warn(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
     }
 
     /// Describes both readings of a spec that skips days, for which a count of runs a day would mislead.
     private func days(of text: String, onRealServer: CronSpec) -> String {
         let message = SpecWords.phrase(text, secondsFirst: true)
         let next = onRealServer.next(after: api.engine.clock.now, in: .utc).map { "next on \($0.rfc3339().prefix(10))" }
-        return (message == text ? "on other days" : message) + ", \(next ?? "which is never"); here it runs "
+        let other = api.quirks.contains(.cronSecondsFirst) ? "as documented" : "here"
+        return (message == text ? "on other days" : message) + ", \(next ?? "which is never"); \(other) it runs "
             + SpecWords.phrase(text, secondsFirst: false)
     }
 
