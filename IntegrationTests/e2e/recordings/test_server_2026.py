@@ -156,7 +156,7 @@ def test_jobs_run_as_recorded(play, name):
     assert_only_intended(
         f"timelines/{name}", differing_places(f"timelines/{name}", TIMELINES[name]["recording"], happened)
     )
-    assert {warning["name"] for warning in warnings} == CRASHES.keys() & WARNINGS.get(name, [])
+    assert {warning["name"] for warning in warnings} == {*CRASHES, "cron-seconds-first"} & {*WARNINGS.get(name, [])}
 
 
 @pytest.mark.parametrize("name", TIMELINE_NAMES)
