@@ -1,6 +1,7 @@
 """With no option, no login leaves for another server, and no other site reads a report."""
 
 import json
+import os
 import subprocess
 
 import pytest
@@ -349,6 +350,34 @@ def test_work_that_outlives_its_world_cannot_reach_the_shells_server(pytester, m
         pytester.makepyfile(LEFT_RUNNING)
         result = pytester.runpytest_subprocess()
     assert (paths, result.ret) == (["/allowed"] * 5, 0)
+
+
+BEHIND_A_PROXY = """
+import os
+import httpx, pytest, requests
+
+@pytest.mark.parametrize("client", [requests, httpx, httpx.Client()])
+def test_with_a_world(scheduler0_mock, client):
+    assert client.get(os.environ["SCHEDULER0_BASE_URL"] + "/api/v1/healthcheck").json()["success"]
+    assert os.environ["no_proxy"] == os.environ["NO_PROXY"] == "intranet,127.0.0.1"
+
+def test_without_a_world():
+    assert os.environ["SCHEDULER0_BASE_URL"] == "production"
+"""
+
+
+@pytest.mark.parametrize("variable", ["http_proxy", "ALL_PROXY"])
+def test_the_shells_proxy_gets_no_request_for_a_world(pytester, monkeypatch, variable):
+    paths = []
+    with receiver(lambda request: (paths.append(request.path), request.reply())) as proxy:
+        for name in [name for name in os.environ if name.lower().endswith("_proxy")]:
+            monkeypatch.delenv(name)
+        for name, value in {"SCHEDULER0_BASE_URL": "production", "NO_PROXY": "intranet", variable: proxy.url}.items():
+            monkeypatch.setenv(name, value)
+        pytester.makepyfile(BEHIND_A_PROXY)
+        result = pytester.runpytest_subprocess()
+    assert paths == []
+    result.assert_outcomes(passed=4)
 
 
 def test_the_shells_server_may_be_the_mock_of_the_run(pytester, monkeypatch):

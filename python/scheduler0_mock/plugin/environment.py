@@ -21,6 +21,7 @@ from ..world import World
 from . import run_report
 from .job_scopes import JobScopes
 from .options import ENVIRONMENT, EXEC, START, fail, has_scoped_jobs, is_on, read_run_settings, with_source
+from .proxies import exemptions
 from .run_servers import servers_of
 from .run_world import CopiedState, RunWorld, Writes
 from .set_up import settings_of_run
@@ -137,12 +138,7 @@ def _additions_of_exec(host: str) -> dict[str, str]:
 
     They name an actor for the official Scheduler0 CLI, and exempt the mock's host from HTTP proxies.
     """
-    variables = {"SCHEDULER0_ACTOR": os.environ.get("SCHEDULER0_ACTOR") or "scheduler0-mock"}
-    for name in ("no_proxy", "NO_PROXY"):
-        hosts = os.environ.get(name) or os.environ.get(name.swapcase()) or host
-        # `*` means all hosts only when it stands alone.
-        variables[name] = hosts if hosts == "*" or host in hosts.split(",") else f"{hosts},{host}"
-    return variables
+    return {"SCHEDULER0_ACTOR": os.environ.get("SCHEDULER0_ACTOR") or "scheduler0-mock", **exemptions(host)}
 
 
 def _assignment(line: str) -> tuple[str, str]:

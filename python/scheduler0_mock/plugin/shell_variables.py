@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Optional
 import pytest
 
 from .. import observers
+from .proxies import exemptions, has_proxy
 from .pytest_internals import fixture_definitions
 from .shell_forks import followed_by_children
 from .shell_server import ShellServer
@@ -34,6 +35,10 @@ class ShellVariables:
         cleanup = ExitStack()
         config.add_cleanup(cleanup.close)
         self._forks = cleanup.enter_context(followed_by_children(self._values, self._server))
+        if URL in given and has_proxy():  # This holds for the whole run, because a client may read it at import.
+            patch = cleanup.enter_context(pytest.MonkeyPatch.context())
+            for name, value in exemptions("127.0.0.1").items():
+                patch.setenv(name, value)
         #: The values for the running test, and the names of its fixtures.
         self._of_test: Mapping[str, str] = given
         self._fixtures: Sequence[str] = ()
