@@ -24,7 +24,6 @@ const (
 type verdict struct {
 	Failed, Keep            bool
 	Failure, Report, SaveTo string
-	MissingPath             string
 	Warnings                []string
 	Notices                 []notice
 	Now                     time.Time
@@ -71,10 +70,6 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 	}, &verdict)
 	if err != nil {
 		return verdict, err
-	}
-	if verdict.MissingPath != "" {
-		const advice = `; to receive them, pass a path, as in DeliverTo(handler, "/hooks/due")`
-		verdict.Warnings = append(verdict.Warnings, verdict.MissingPath+advice)
 	}
 	for _, warning := range verdict.Warnings {
 		warnIn(t, filepath.Base(w.URL)+": "+warning)

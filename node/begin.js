@@ -6,7 +6,6 @@ const { Handlers } = require("./handlers.js");
 const { worldName } = require("./names.js");
 const { findServer, ofProcess } = require("./server.js");
 const { SweepFacts } = require("./sweep.js");
-const { send } = require("./transport.js");
 const { date, duration, withHTTPHeaders, World } = require("./world.js");
 
 const OPTIONS = [
@@ -28,8 +27,7 @@ async function begin(test, options) {
   const server = await findServer();
   const url = `${server.url}/worlds/${worldName(test.name ?? test.place, server)}`;
   const sweep = new SweepFacts(url, server.headers, Boolean(options.variant || process.env.SCHEDULER0_SWEEP));
-  const reportAssertion = (facts) => send("POST", `${url}/__admin/`, "test/assertion", server.headers, facts);
-  const handlers = new Handlers(sweep, reportAssertion), world = new World(url, server.headers, handlers, sweep);
+  const handlers = new Handlers(sweep), world = new World(url, server.headers, handlers, sweep);
   world.reset = async () => {
     await world.call("POST", "reset");
     await setUp(world, test, options);

@@ -6,7 +6,6 @@ const { warn } = require("./begin.js");
 const { World } = require("./world.js");
 
 const CLOCK_ADVICE = "Let the application read world.now() in place of new Date().";
-const PATH_ADVICE = 'to receive them, pass a path, as in deliverTo(target, "/hooks/due")';
 
 /** @typedef {(text: string) => void} Print */
 /** @typedef {{ text: string, file?: string, recording?: string | Error }} Report */
@@ -122,7 +121,7 @@ class Ending {
     if (this.#hasFinalVerdict) continues = true;
     this.#hasFinalVerdict ||= !continues;
     continues ||= this.wasCutShort() || this.#haveAllTestsSkipped === true;
-    const facts = { outcome, continues, handlerErrors: await this.#handlers.errors(), clockAdvice: CLOCK_ADVICE };
+    const facts = { outcome, continues, handlerErrors: this.#handlers.errors(), clockAdvice: CLOCK_ADVICE };
     // The outcome "skipped" would also excuse the set-up of the earlier tests in a shared world.
     const paths = excused.map((path) => path.replace(/[^!-~]+/g, encodeURIComponent)).join(" ");
     const headers = paths ? { "X-Mock-Excused": paths } : {};
@@ -132,7 +131,6 @@ class Ending {
   /** @param {object} verdict @param {Print} print */
   async #obey(verdict, print) {
     for (const warning of verdict.warnings) warn(`${basename(this.#world.url)}: ${warning}`);
-    if (verdict.missingPath) warn(`${basename(this.#world.url)}: ${verdict.missingPath}; ${PATH_ADVICE}`);
     for (const { text, cause } of verdict.notices) warn(`${basename(this.#world.url)}: ${text}`, cause);
     if (verdict.failed) this.#show(await this.#collect(verdict), print);
     if (verdict.failure) throw new Error(verdict.failure);

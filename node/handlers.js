@@ -3,8 +3,6 @@
 const { Buffer } = require("node:buffer");
 const { once } = require("node:events");
 const http = require("node:http");
-const { collectingErrors, isAssertion } = require("./assertions.js");
-const { watchExpressErrors } = require("./express.js");
 
 // The server limits the size of a verdict's request.
 const LONGEST_ERROR = 8_000;
@@ -15,19 +13,14 @@ class Handlers {
   /** @type {Map<string, { text: string, count: number }>} */
   #errorsByPlace = new Map();
   #sweep;
-  #reportAssertion;
-  /** @type {Promise<unknown>} */
-  #reported = Promise.resolve();
 
-  /** @param {import("./sweep.js").SweepFacts} sweep @param {(facts: object) => Promise<unknown>} reportAssertion */
-  constructor(sweep, reportAssertion) {
+  /** @param {import("./sweep.js").SweepFacts} sweep */
+  constructor(sweep) {
     this.#sweep = sweep;
-    this.#reportAssertion = reportAssertion;
   }
 
-  /** The first error from each place in the source, with their number, once the server has the failed assertions. */
-  async errors() {
-    await this.#reported;
+  /** The first error from each place in the source, with their number. */
+  errors() {
     return [...this.#errorsByPlace.values()];
   }
 
@@ -56,45 +49,24 @@ class Handlers {
    */
   async #call(listener, request, response) {
     if (!accept(request, response)) return;
-    const run = request.headers["x-mock-run"], created = [], takenByExpress = [];
-    let thrown;
-    watchExpressErrors(request, (error) => takenByExpress.push(error, error?.cause));
-    response.once("finish", () => {
-      // Other code that catches an assertion has dealt with it, unless the webhook then fails.
-      const caught = [...response.statusCode >= 500 ? created : [], ...takenByExpress].findLast(isAssertion);
-      if (caught && !isAssertion(thrown) && !isValidation(response)) this.#note(caught, response, run);
-    });
     try {
-      const handle = () => this.#sweep.whileHandling(request, response, () => listener(request, response));
-      const result = await collectingErrors(request, response, created, handle);
+      const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
-      thrown = error;
       this.#sweep.noteHandlerError(response, error);
       if (response.headersSent) response.destroy();
       else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
-      this.#note(error, response, run);
+      this.#note(error);
     }
   }
 
-  /** @param {unknown} error @param {http.ServerResponse} response @param {string} [run] The server's name for it. */
-  #note(error, response, run) {
+  /** @param {unknown} error */
+  #note(error) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
     const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
     if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
     this.#errorsByPlace.get(place).count += 1;
-    // If the server is gone, the request for the verdict says so.
-    const report = () => this.#reportAssertion({ text, run }).catch(() => {});
-    if (isAssertion(error) && !isValidation(response)) this.#reported = this.#reported.then(report);
   }
-}
-
-/**
- * With a 4xx, a failed assertion is the handler's way to refuse a request.
- * @param {http.ServerResponse} response
- */
-function isValidation(response) {
-  return response.statusCode >= 400 && response.statusCode < 500;
 }
 
 /**

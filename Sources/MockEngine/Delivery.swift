@@ -19,8 +19,6 @@ package struct Delivery: Sendable, Identifiable {
     package static let timeHeader = "X-Mock-Now"
     /// Tells a receiver in the test's process not to wait for the test's thread.
     package static let urgentHeader = "X-Mock-Urgent"
-    /// Names the webhook's key, which its copies and retries share, for a receiver in the test's process.
-    package static let runHeader = "X-Mock-Run"
     /// Whether its receiver runs in the test's process. Such webhooks are sent one at a time.
     package var isInProcess = false
     /// Whether it goes to a target of `deliver_to`.
@@ -65,6 +63,8 @@ package struct Delivery: Sendable, Identifiable {
         package var runAt = Instant.epoch
         /// The names of the faults that affected the run or the webhook.
         package var faults: [String] = []
+        /// Whether it is the second webhook of a run that a fault has duplicated.
+        package var isDuplicate = false
 
         package init(at: Instant = .epoch, executorID: Int64? = nil) {
             self.at = at

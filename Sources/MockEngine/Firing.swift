@@ -73,17 +73,18 @@ struct Firing<Source: JobSource> {
         try send(runs, for: awaited.map { $0.jobID })
         for run in runs where run.fault?.effect == .unrecorded { try finish(run, nil) }
         // The two webhooks race, so only the original decides the run's outcome.
-        if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: []) }
+        if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: [], isDuplicate: true) }
     }
 
     /// - Parameter jobs: The jobs that wait for the delivery's outcome.
-    private func send(_ runs: [Run<Source.Job>], for jobs: [Int64]) throws {
+    private func send(_ runs: [Run<Source.Job>], for jobs: [Int64], isDuplicate: Bool = false) throws {
         var delivery = try source.delivery(engine.deliveries.nextID(), of: runs)
         delivery.cause.at = engine.clock.now
         delivery.cause.jobs = try runs.map { try source.name(of: $0.jobID) }
         delivery.cause.attempt = (runs.map { $0.attempt }.max() ?? 0) + 1
         delivery.cause.runAt = runs[0].runAt
         delivery.cause.faults = runs.compactMap { $0.fault?.name }
+        delivery.cause.isDuplicate = isDuplicate
         engine.deliveries.decided.append(
             ActiveDelivery(delivery: engine.withFaults(delivery), source: Source.number, jobs: jobs))
     }

@@ -1,6 +1,6 @@
 """What a `Server` tells the pytest plugin. Every pytest run loads this module, so it imports no other."""
 
-from typing import Any, Callable, Optional, Protocol
+from typing import Any, Optional, Protocol
 
 
 class Observer(Protocol):
@@ -13,7 +13,3 @@ class Observer(Protocol):
 
 #: Observes the servers that have no observer of their own.
 default: Optional[Observer] = None
-#: Is called when a `Server` hands out a world, whichever observer it has.
-world_taken: Optional[Callable[[], None]] = None
-#: The host and port of each server that has been used as a mock.
-mock_addresses: set[tuple[str, int]] = set()

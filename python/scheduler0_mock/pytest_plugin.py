@@ -6,6 +6,7 @@ if hasattr(pytest, "StashKey"):  # Since pytest 7.
     from .plugin.fixtures import *  # noqa: F403
 
     pytest_plugins = [
+        "scheduler0_mock.plugin.variables",
         "scheduler0_mock.plugin.run_report",
         "scheduler0_mock.plugin.other_servers",
         "scheduler0_mock.plugin.sync_time",

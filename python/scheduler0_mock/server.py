@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from typing import IO, Any, Dict, List, Optional
 from urllib.parse import quote
 
-from . import missing_path, observers, trust
+from . import observers, trust
 from .binary import find_program
 from .control import as_json
 from .errors import ServerError
@@ -25,7 +25,7 @@ __tracebackhide__ = True
 START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
 #: The program must have the minor version of this package.
-MINOR_VERSION = "0.13"
+MINOR_VERSION = "0.14"
 FAULTS_VARIABLE = "SCHEDULER0_MOCK_FAULTS"
 _HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 
@@ -73,8 +73,6 @@ class Server:
         world = self._world(name)
         if observer := self._observer or observers.default:
             observer.used(self, name or "default")
-        if observers.world_taken:
-            observers.world_taken()
         return world
 
     def _control(self, method: str, path: str, body: Any = None) -> Any:
@@ -90,7 +88,6 @@ class Server:
     def drop(self, name: str) -> None:
         """Forgets a world."""
         name = self._suffixed.get(name, name)
-        missing_path.end(self._world(name).url)
         self._world(None).call("DELETE", f"worlds/{quote(name, safe='')}", taken=(404,))
         close_receiver(self._world(name).url)
 
@@ -140,7 +137,6 @@ class Server:
 
     def stop(self) -> Optional[int]:
         """Ends the server that `start` has started and returns its exit code. Does nothing in a forked process."""
-        missing_path.end_on_server(self.url)
         return self._end(signal.SIGTERM)
 
     def kill(self) -> None:

@@ -15,7 +15,6 @@ from http.client import HTTPException, HTTPResponse
 from typing import Any, Callable, Dict, List, Mapping, Set, Tuple
 from urllib.parse import SplitResult, quote
 
-from . import observers
 from .cancellation import CANCELLATION
 
 #: The pool of idle connections, each with its process ID and address. A caller removes the connection that it uses, so
@@ -147,7 +146,6 @@ def _close_idle() -> None:
 
 def _connect(address: SplitResult) -> Any:
     host = address.hostname or ""
-    observers.mock_addresses.add((host, address.port or (443 if address.scheme == "https" else 80)))
     if address.scheme == "https":
         import ssl
 

@@ -1,7 +1,8 @@
-"""Without a path, an application does not get the webhooks of executor 456. A test that meant it to is told."""
+"""Without a path, an application does not get the webhooks of executor 456. A test that meant it to fails."""
 
-import re
+import pytest
 
+pytestmark = pytest.mark.usefixtures("no_options")
 START = """
 import pytest
 
@@ -16,8 +17,8 @@ def world(scheduler0_mock):
 """
 
 
-def test_a_passing_test_whose_target_got_nothing_is_warned(passes):
-    text = passes(START + """
+def test_a_passing_test_whose_target_got_nothing_fails(fails):
+    text = fails(START + """
 def test_application(world): world.advance(days=1)
 
 def test_function_with_two_parameters(world):
@@ -28,17 +29,17 @@ def test_function_with_two_parameters(world):
 def test_url(world):
     world.deliver_to(world.url)
     world.advance(days=3)
-""", "-W", "error:scheduler0-mock", count=3).stdout.str()
-    assert re.findall(r"(\d) of executor 456's webhooks went to a sink.*path=", text) == ["1", "2", "3"]
+""", failed=3)
+    assert text.count('accept_difference="missing-handler"') >= 3
     assert text.count('interface="function"') == 2
 
 
 def test_the_report_of_a_failed_test_names_the_path(fails):
     text = fails(START + "def test_it(world): assert world.advance(days=1).failed", "--disable-warnings")
-    assert "path=" in text
+    assert "Pass the handler's path" in text
 
 
-def test_correct_tests_are_not_warned(passes):
+def test_correct_tests_pass(passes):
     text = passes(START + """
 def test_nothing_runs(world): pass
 
@@ -60,4 +61,4 @@ def test_changes_the_target(world, arguments):
     world.deliver_to(*arguments)
     world.advance(days=1)
 """, count=7).stdout.str()
-    assert "path=" not in text
+    assert "missing-handler" not in text

@@ -1,6 +1,7 @@
-"""The verdict warns of a forwarding without a path. Each package's own tests show that it prints the warning."""
+"""A forwarding without a path fails the test, if executor 456's webhooks go to its sink."""
 
 import pytest
+from support.raw_world import RawWorld
 
 from scheduler0_mock import Server
 
@@ -13,27 +14,28 @@ def server():
         yield started
 
 
-@pytest.mark.parametrize(("steps", "count"), [
-    ("forward week", 7),
-    ("week forward week", 7),
-    ("forward week end", 7),
-    ("forward week with-path week", 7),
-    ("forward week reset", 7),
-    ("forward week unfinished", 7),
-    ("forward week verdict week", 7),
-    ("read-sink forward week", 7),
-    ("week", 0),
-    ("forward", 0),
-    ("with-path week", 0),
-    ("forward end week", 0),
-    ("forward week verdict", 0),
-    ("forward week read-sink", 0),
-    ("forward read-sink week", 0),
-    ("own-executor forward week", 0),
-    ("own-executor forward week end", 0),
-    ("own-executor forward week reset", 0),
+@pytest.mark.parametrize(("steps", "is_missing"), [
+    ("forward week", True),
+    ("week forward week", True),
+    ("forward week end", True),
+    ("forward week with-path week", True),
+    ("forward week reset", True),
+    ("forward week unfinished", True),
+    ("forward week verdict week", True),
+    ("read-sink forward week", True),
+    ("week", False),
+    ("forward", False),
+    ("with-path week", False),
+    ("forward end week", False),
+    ("forward week verdict", False),
+    ("forward week read-sink", False),
+    ("forward read-sink week", False),
+    ("own-executor forward week", False),
+    ("forward week later-executor", False),
+    ("own-executor forward week end", False),
+    ("own-executor forward week reset", False),
 ])
-def test_only_a_forgotten_path_gets_a_warning(server, steps, count):
+def test_only_a_forgotten_path_fails_the_test(server, steps, is_missing):
     world = server.world(steps.replace(" ", "_"))
     seed = {"extends": "quickstart", "jobs": [JOB]}
     executor = {"id": 457, "name": "app", "type": "webhook_url", "webhookUrl": f"{world.url}/due"}
@@ -49,10 +51,12 @@ def test_only_a_forgotten_path_gets_a_warning(server, steps, count):
         "unfinished": ("POST", "test/verdict", {"outcome": "unfinished"}),
         "verdict": ("POST", "test/verdict", {"outcome": "passed"}),
     }
-    world.call("PUT", "test", {"name": steps, "options": {"strict": True}, "seedFollows": True})
+    world.call("PUT", "test", {"name": steps, "options": {}, "seedFollows": True})
     world.call("PUT", "test/seed", seed)
     for step in steps.split():
-        world.call(*calls[step])
+        if step == "later-executor":
+            RawWorld(world.url).api("POST", "executors", {**executor, "webhookMethod": "POST", "createdBy": "me"})
+        else:
+            world.call(*calls[step])
     verdict = world.call(*calls["verdict"])
-    warning = f"{count} of executor 456's webhooks went to a sink instead of the application"
-    assert (verdict["failure"], verdict["missingPath"]) == ("", warning if count else "")
+    assert [each["name"] for each in verdict["findings"]] == ["missing-handler"] * is_missing

@@ -39,32 +39,16 @@ def node(request):
     return "node" if request.param == "installed" else newer_tool("nodejs=24", "node")
 
 
-CAUGHT = """
+FAILING_HANDLERS = """
 const assert = require("node:assert"), express = require("express");
 const test = globalThis.test ?? require("node:test"), { withWorld } = require("scheduler0-mock");
-const fail = () => (globalThis.expect ? expect(1).toBe(2) : assert.equal(1, 2));
-const catching = (app, status) => app.use((e, _, response, next) => response.sendStatus(status));
 const HANDLERS = {
-  route: (status) => catching(express().use(express.Router().post("/hook", fail)), status),
-  wrapped: (status) => (request, response) => HANDLERS.route(status)(request, response),
-  param: (status) => catching(express().param("a", fail).post("/:a", (_, to) => to.end()), status),
-  status: (status) => express().use((request, response, next) => {
-    try { fail(); } catch (error) { next(Object.assign(error, { status })); }
-  }),
-  listener: (status) => (request, response) => request.resume().on("end", () => {
-    try { fail(); } catch { response.writeHead(status).end(); }
-  }),
-  fetch: (status) => (request) => request.text().then(fail).catch(() => new Response(null, { status })),
-  // The assertion fails beside the webhook, as in a loop that waits for something.
-  beside: (status) => {
-    let waiting;
-    setInterval(() => {
-      try { if (waiting) fail(); } catch { waiting = void waiting.writeHead(status).end(); }
-    }, 5).unref();
-    return (request, response) => void (waiting = response);
-  },
+  throws: () => () => assert.equal(1, 2),
+  caught: (status) => express().use(assert.fail).use((error, _, response, next) => response.sendStatus(status)),
+  fetch: (status) => (request) => new Response(null, { status }),
+  drops: () => (request, response) => request.socket.destroy(),
 };
-for (const name in HANDLERS) for (const status of [200, 400, 500]) {
+for (const name in HANDLERS) for (const status of [200, 400]) {
   test(`${name} ${status}`, () => withWorld(async (world) => {
     await world.deliverTo(HANDLERS[name](status), "/hook");
     await require("./job.js")(world);
@@ -74,38 +58,13 @@ for (const name in HANDLERS) for (const status of [200, 400, 500]) {
 """
 
 
-@pytest.mark.parametrize("runner", ["node:test", "chai", "jest"])
-def test_a_caught_assertion_counts_with_a_5xx_or_in_express_but_never_with_a_4xx(project, no_options, node, runner):
-    source = CAUGHT.replace('require("node:assert")', 'require("chai").assert') if runner == "chai" else CAUGHT
-    (project / "caught.spec.js").write_text(source)
-    command = [node, *JEST[1:], "--verbose"] if runner == "jest" else [node, "--test", "--test-reporter=tap"]
-    _, output = run(project, *command, "caught.spec.js")
-    failed = re.findall(r"^ *(?:✕|not ok \d+ -) (\w+ \d+)", output, re.MULTILINE)
-    in_express = [f"{name} {status}" for name in ("route", "wrapped", "param", "status") for status in (200, 500)]
-    assert failed == [*in_express, "listener 500", "fetch 500"], output
-    assert "handler-assertion" in output and "beside 500" in output
-
-
-JEST_FAILURES = """
-const { withWorld } = require("scheduler0-mock");
-test.each([
-  () => expect(undefined).toMatchObject({}),
-  () => expect(Promise.resolve()).rejects.toThrow(),
-  () => expect(Promise.reject(1)).resolves.toBe(1),
-  () => Promise.reject(new Error("expected a card")),
-])("case %#", (check) => withWorld(async (world) => {
-  await world.deliverTo(async (request, response) => (await check(), response.end()), "/hook");
-  await require("./job.js")(world);
-  await world.advance("1d");
-}));
-"""
-
-
-def test_a_failure_of_jest_counts_although_it_is_a_plain_error(project, no_options, monkeypatch):
-    monkeypatch.setenv("FORCE_COLOR", "1")
-    (project / "plain.spec.js").write_text(JEST_FAILURES)
-    _, output = run(project, *JEST, "--verbose", "plain.spec.js")
-    assert re.findall("[✕✓]", output) == list("✕✕✕✓"), output
+@pytest.mark.parametrize("runner", ["node:test", "jest"])
+def test_the_response_alone_decides_whether_a_handler_fails_the_test(project, no_options, runner):
+    (project / "handlers.test.js").write_text(FAILING_HANDLERS)
+    command = [*JEST, "--verbose"] if runner == "jest" else ["node", "--test", "--test-reporter=tap"]
+    _, output = run(project, *command, "handlers.test.js")
+    assert re.findall(r"^ *(?:✓|ok \d+ -) (\w+ \d+)", output, re.MULTILINE) == ["caught 200", "fetch 200"], output
+    assert "webhook-failed" in output and "| AssertionError" in output
 
 
 def test_every_way_to_fail_prints_the_report_under_node_test(project, node):

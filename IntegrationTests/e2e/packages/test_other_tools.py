@@ -68,7 +68,7 @@ def test_a_suites_failed_close_fails_the_run(node_project, version, options):
 def test_a_context_of_vitest_is_judged(node_project):
     (node_project / "vitest.js").write_text(VITEST)
     _, output = run(node_project, "node", "vitest.js")
-    assert "right passed" in output and "wrong the test passed, but" in output and "handler-assertion" in output, output
+    assert "right passed" in output and "wrong the test passed, but" in output and "webhook-failed" in output, output
 
 
 @pytest.mark.extra

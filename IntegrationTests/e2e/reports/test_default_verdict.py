@@ -32,8 +32,8 @@ def asserts(webhook):
 MISTAKES = {{
     "cron-seconds-first": lambda world: send(world, "jobs", {{**JOB, "spec": "0 9 * * *"}}),
     "retry-max-three": lambda world: send(world, "jobs", {{**JOB, "retryMax": 5}}),
-    "handler-assertion": lambda world: run(world, asserts),
-    "missing-handler": lambda world: run(world, lambda webhook: 404),
+    "webhook-failed": lambda world: run(world, asserts),
+    "missing-handler": lambda world: run(world, lambda environ, start_response: []),
     "unknown-route": lambda world: send(world, "job/1"),
     "ignored-input": lambda world: send(world, "jobs", {{**JOB, "cron": "0 0 9 * * *"}}),
     "unused": lambda world: world.fault("no-leader"),
@@ -65,7 +65,7 @@ def test_wrong_handler_that_was_replaced(scheduler0_mock):
     run(scheduler0_mock, asserts)
     scheduler0_mock.deliver_to(lambda webhook: None)
 
-@pytest.mark.scheduler0_mock(accept_difference="handler-assertion")
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_excused_in_a_shared_world(scheduler0_mock_server):
     run(scheduler0_mock_server.world("excused"), asserts)
 
@@ -90,19 +90,9 @@ def test_right_with_a_seed(scheduler0_mock):
     send(scheduler0_mock, "jobs")
 
 def test_right_and_quiet(scheduler0_mock):
-    run(scheduler0_mock, lambda webhook: 1 / 0)
+    run(scheduler0_mock, len)
     assert send(scheduler0_mock, "executors/99").status_code == 200
     assert send(scheduler0_mock, "projects/99").status_code == 404
-
-def test_wrong_after_a_fault_is_over(scheduler0_mock):
-    test_right_under_a_fault(scheduler0_mock)
-    scheduler0_mock.end_faults()
-    scheduler0_mock.advance(days=1)
-
-def test_wrong_beside_a_fault_of_another_job(scheduler0_mock):
-    send(scheduler0_mock, "jobs", JOB)
-    scheduler0_mock.fault("wrong-secret", where={{"job": 1}})
-    run(scheduler0_mock, asserts)
 
 @pytest.mark.parametrize("fault", ["lost-result", "webhook-twice", "webhook-early"])
 def test_right_to_refuse_a_repeat(scheduler0_mock, fault):
@@ -136,7 +126,7 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     command = [*prefix, sys.executable, "-m", "pytest", "-q", "-rfE"]
     result = pytester.run(*command)
     failed = [line.split("::")[1].split()[0] for line in result.outlines if line.startswith(("FAILED", "ERROR"))]
-    assert len(failed) == 15 and all(name.startswith("test_wrong") for name in failed), failed
+    assert len(failed) == 13 and all(name.startswith("test_wrong") for name in failed), failed
     for name in (each[len("test_wrong["):-1] for each in failed if "[" in each):
         assert f'accept_difference="{name}"' in result.stdout.str()
     assert "AssertionError: assert 1 == 7" in result.stdout.str()

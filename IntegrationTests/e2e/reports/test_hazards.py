@@ -20,7 +20,7 @@ OLD = [
 
 @pytest.fixture
 def world(scheduler0_mock):
-    scheduler0_mock.call("PUT", "test", {"report": True, "options": {"acceptDifferences": ["missing-handler"]}})
+    scheduler0_mock.call("PUT", "test", {"report": True, "options": {"acceptDifferences": ["missing-handler", "webhook-failed"]}})
     return scheduler0_mock
 
 
@@ -87,26 +87,7 @@ def test_a_write_is_not_called_lost_if_the_leader_is_another_server(world):
     assert not hazards(world)
 
 
-@pytest.mark.parametrize(
-    "statuses, expected",
-    [
-        ([404, 404], [404]),
-        ([405], [405]),
-        ([404, 200, 404], []),
-        ([200, 404], []),
-        ([500], []),
-        ([404, 401], []),
-    ],
-)
-def test_a_handler_is_missing_if_every_webhook_of_a_job_says_so(world, statuses, expected):
-    responses = iter(statuses)
-    world.deliver_to(lambda _: next(responses), "/hooks/due?token=hush")
-    RawWorld(world.url).job("0 0 9 * * *")
-    world.advance(days=len(statuses))
-    assert list(hazards(world)) == [f"missing-handler POST /hooks/due {status}" for status in expected]
-
-
-def test_a_missing_handler_behind_a_redirect_names_it(world):
+def test_a_webhook_that_fails_after_a_redirect_names_it(world):
     def application(environ, start_response):
         start_response("302 Found" if environ["PATH_INFO"] == "/due" else "405 No", [("Location", "/due/")])
         return []
@@ -114,7 +95,7 @@ def test_a_missing_handler_behind_a_redirect_names_it(world):
     world.deliver_to(application, "/due")
     RawWorld(world.url).job("0 0 9 * * *")
     world.advance(days=1)
-    assert "405 from POST /due, after a redirect that was followed with GET" in str(hazards(world))
+    assert "got 405, after it was redirected with 302" in str(hazards(world))
 
 
 @pytest.mark.parametrize(
@@ -155,28 +136,16 @@ def test_the_sweep_of_a_command_names_the_hazards_of_its_passing_run(cli):
     assert (result.returncode, "The passing run has the hazard old-path: " in result.stdout) == (0, True), result.stdout
 
 
-def test_sinks_and_faults_are_not_missing_handlers(world):
-    RawWorld(world.url).job("0 0 9 * * *")
-    world.sink("quickstart").answer(404)
-    world.advance(days=1)
-    world.deliver_to(lambda _: 200, "/hooks/due")
-    world.fault("webhook-status", status=404)
-    world.advance(days=1)
-    assert ([row.status for row in world.deliveries()], hazards(world)) == ([404, 404], {})
+@pytest.mark.parametrize("paths", [("/due", "/due"), ("/due", "/due?user=2")])
+def test_a_route_that_accepts_another_job_has_a_handler(world, paths):
+    def respond(request):
+        is_first = json.loads(request.body or "{}").get("job", {}).get("id") == 1
+        request.reply(302 if is_first else 200, headers={"Location": "/login"})
 
-
-@pytest.mark.parametrize("unknown_job", [1, 2])
-def test_a_route_exists_if_it_accepts_another_job(world, unknown_job):
-    world.deliver_to(lambda webhook: 404 if webhook["job"]["id"] == unknown_job else 200, "/hooks/due")
-    for hour in (9, 10):
-        RawWorld(world.url).job(f"0 0 {hour} * * *")
-    assert (world.advance(days=2).failed, hazards(world)) == (2, {})
-
-
-def test_a_query_does_not_make_another_route(world):
-    world.deliver_to(lambda webhook: 200 if webhook["job"]["id"] == 1 else 404, "/due")
-    raw, hook = RawWorld(world.url), {"webhookUrl": "http://127.0.0.1:1/due?user=2", "webhookMethod": "POST"}
-    other = raw.api("POST", "executors", {"name": "two", "type": "webhook_url", "createdBy": "me", **hook})
-    for executor in (456, other["id"]):
-        raw.job("0 0 9 * * *", executorId=executor)
-    assert (world.advance(days=1).failed, hazards(world)) == (1, {})
+    with receiver(respond) as application:
+        raw = RawWorld(world.url)
+        for hour, path in enumerate(paths, 9):
+            hook = {"type": "webhook_url", "webhookUrl": application.url + path, "webhookMethod": "POST"}
+            executor = raw.api("POST", "executors", {"name": f"at {hour}", "createdBy": "me", **hook})
+            raw.job(f"0 0 {hour} * * *", executorId=executor["id"])
+        assert (world.advance(days=1).succeeded, hazards(world)) == (2, {})

@@ -155,6 +155,6 @@ def record_runs(checkout, target):
         state = requests.get(f"{server.url}/__admin/state", timeout=60).json()
         (target / "seed-yaml-state.json").write_text(json.dumps(state, indent=1) + "\n")
     with Server(binary=str(program), profile="server", no_quirk=["no-allow-header"], no_admin=True) as server:
-        login = ["--username", "username", "--password", "password"]
+        login = ["--username", "username", "--password", "password", "--test-cluster"]
         calibrate = [program, "calibrate", "--base-url", server.url, *login, "--output", target / "profile.json"]
         subprocess.run(calibrate, check=True)

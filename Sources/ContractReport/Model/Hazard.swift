@@ -1,6 +1,5 @@
 /// A mistake that a test does not notice, and that fails in production. Most are warnings, also in strict mode.
 package enum Hazard: String, CaseIterable, Sendable {
-    case handlerAssertion = "handler-assertion"
     /// Its findings have the kind `ignored`.
     case ignoredInput = "ignored-input"
     case oldPath = "old-path"
@@ -11,12 +10,20 @@ package enum Hazard: String, CaseIterable, Sendable {
     case riskyPrompt = "risky-prompt"
     /// Its findings have the kind `route`, because it is also a violation of the OpenAPI document.
     case unknownRoute = "unknown-route"
+    case webhookFailed = "webhook-failed"
 
     /// - Parameter subject: Findings about the same subject are grouped.
     package func finding(about subject: String, _ message: String, advice: String) -> Finding {
         var finding = Finding(.hazard, cause: "\(rawValue) \(subject)", message: message, advice: advice)
-        if self == .missingHandler || self == .handlerAssertion { finding.standing = .grave }
+        if self == .missingHandler || self == .webhookFailed { finding.standing = .grave }
         return finding
+    }
+
+    fileprivate static let causeOfInvitedFailure = "\(webhookFailed.rawValue) invited "
+
+    /// A webhook that has failed after its test asked for trouble. No option makes that a failure.
+    package static func invitedFailure(about subject: String, _ message: String) -> Finding {
+        Finding(.hazard, cause: causeOfInvitedFailure + subject, message: message, advice: nil)
     }
 }
 
@@ -39,8 +46,11 @@ extension Finding {
 
     package var isRiskyPrompt: Bool { name == Hazard.riskyPrompt.rawValue }
 
+    /// Whether it is a hazard that production may not have.
+    var isDoubtful: Bool { isRiskyPrompt || summary?.cause.hasPrefix(Hazard.causeOfInvitedFailure) == true }
+
     /// Whether it is a warning under every option.
-    package var neverFails: Bool { uncheckedAPI != nil || isRiskyPrompt }
+    package var neverFails: Bool { uncheckedAPI != nil || isDoubtful }
 
     /// Its name and what happened, if it is about a difference or a hazard.
     package var namedMessage: String? { name.flatMap { name in summary.map { "\(name): \($0.message)" } } }

@@ -18,8 +18,8 @@ package struct RunSummary: Sendable {
         lines += section(prefix + "contract violations:", violations)
         lines += section(prefix + "ignored input:", [.ignored])
         lines += section(prefix + "differences from the real server:", [.difference])
-        lines += section(prefix + "hazards, which fail in production:", [.hazard]) { !$0.isRiskyPrompt }
-        lines += section(prefix + "hazards, which pass here and may fail in production:", [.hazard], \.isRiskyPrompt)
+        lines += section(prefix + "hazards, which fail in production:", [.hazard]) { !$0.isDoubtful }
+        lines += section(prefix + "hazards, which pass here and may fail in production:", [.hazard], \.isDoubtful)
         lines += report.unlistedHosts.summary(prefix: prefix, limit: Self.limitPerSection)
         if let omitted = words.omitted { lines.append(prefix + omitted) }
         if showsCoverage { lines.append(prefix + words.coverage) }

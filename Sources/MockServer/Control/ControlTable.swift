@@ -19,7 +19,6 @@ enum ControlTable {
         "loadTestSeed": .init(.server(TestControl.loadSeed)),
         "resolveTestSettings": .init(.server(TestControl.settings)),
         "judgeTest": .init(.server(TestVerdict.respond)),
-        "noteAssertion": .init(.server(HandlerAssertion.respond)),
         "checkDecoded": .init(.server(DecodedCheck.respond)),
         "getTestReport": .init(.server(TestControl.testReport)),
         "getTestSummary": .init(.server(TestSummary.respond)),
@@ -56,7 +55,7 @@ enum ControlTable {
         // Executors and sinks
         "listLocalExecutors": .init(.core(JobControl.listLocalExecutors)),
         "getOutcomes": .init(.core(OutcomeControl.getOutcomes)),
-        "setOutcomes": .init(.core(OutcomeControl.setOutcomes)),
+        "setOutcomes": .init(.core(OutcomeControl.setOutcomes), .asksForTrouble),
         "forgetOutcomes": .init(.core(OutcomeControl.forgetOutcomes)),
         "getSink": .init(.core(SinkControl.getSink), .usesSink),
         "setSinkAnswers": .init(.core(SinkControl.setSinkAnswers), .usesSink),
@@ -69,7 +68,7 @@ enum ControlTable {
         // Faults
         "listFaults": .init(.core(FaultControl.listFaults)),
         "listFaultCatalogue": .init(.core(FaultControl.listFaultCatalogue), isRecorded: false),
-        "setFault": .init(.core(FaultControl.setFault), event: "fault"),
+        "setFault": .init(.core(FaultControl.setFault), .asksForTrouble, event: "fault"),
         "addStandingFaults": .init(.core(FaultControl.addStandingFaults), event: "fault"),
         "endFault": .init(.core(FaultControl.endFault), event: "fault"),
         "endFaults": .init(.core(FaultControl.endFaults), event: "fault"),

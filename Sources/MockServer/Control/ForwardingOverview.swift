@@ -11,8 +11,6 @@ enum ForwardingOverview {
             ["id": target.cause.executorID.map(JSON.int) ?? .null, "url": masked(target.url)]
         }
         let base: JSON = turn.world.forwardingBase.map(masked) ?? .null
-        var overview: JSONObject = ["to": base, "executors": .array(executors)]
-        if let missed = context.world.missingPath.overview(in: turn.observed) { overview["missed"] = missed }
-        return .response(ControlResponse.json(.object(overview)))
+        return .response(ControlResponse.json(["to": base, "executors": .array(executors)]))
     }
 }

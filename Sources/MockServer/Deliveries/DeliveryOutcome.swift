@@ -40,6 +40,8 @@ struct Delivered: Sendable {
     /// Says where the outcome came from, if that is not the webhook's own URL. It is stored because masking it searches
     /// both bodies for secrets.
     var redirectNote: String?
+    /// Whether its last request had a connection to a receiver. A simulated outcome has none.
+    var hadConnection = false
 
     mutating func setRedirects(_ redirects: [Redirect], of delivery: Delivery) {
         self.redirects = redirects

@@ -5,6 +5,7 @@ import HTTPSyntax
 import MockCore
 import OpenAPIContract
 import Sockets
+import Synchronization
 
 /// Delivers webhooks over HTTP.
 ///
@@ -38,12 +39,18 @@ struct HTTPDeliveryClient: Sendable {
     func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
         var redirects: [Redirect] = []
         var delivered: Delivered
+        let connections = Atomic(0)
         do {
-            delivered = try await follow(delivery, within: timeout?.duration ?? Self.longestWait, &redirects)
+            delivered = try await follow(delivery, within: timeout?.duration ?? Self.longestWait, &redirects) {
+                connections.add(1, ordering: .relaxed)
+            }
         } catch {
             delivered = Delivered(outcome: Self.outcome(of: error))
         }
         delivered.setRedirects(redirects, of: delivery)
+        // After the last redirect that the limit allows, no further request is made.
+        let requests = min(redirects.count + 1, Self.redirectLimit)
+        delivered.hadConnection = connections.load(ordering: .relaxed) >= requests
         return delivered
     }
 
@@ -78,9 +85,10 @@ struct HTTPDeliveryClient: Sendable {
     }
 
     /// Follows redirects and returns the final response. The time limit covers all requests together.
-    private func follow(_ delivery: Delivery, within limit: Duration, _ redirects: inout [Redirect]) async throws
-        -> Delivered
-    {
+    private func follow(
+        _ delivery: Delivery, within limit: Duration, _ redirects: inout [Redirect],
+        onConnection: @escaping @Sendable () -> Void
+    ) async throws -> Delivered {
         let clock = WallClock()
         var request = DeliveryRequest(delivery)
         for _ in 0..<Self.redirectLimit {
@@ -90,6 +98,7 @@ struct HTTPDeliveryClient: Sendable {
                 reading: Self.reading)
             // Both ends of a connection to a test package are ours. A redirect may lead to any other server.
             sent.keepsConnection = delivery.isInProcess && redirects.isEmpty
+            sent.onConnection = onConnection
             let eventLoop = sent.keepsConnection ? MoveThread.current?.eventLoop : nil
             var answer = try await client.send(sent, within: limit - clock.uptime, on: eventLoop)
             if answer.header(SinkResponse.timeoutHeader) != nil { return Delivered(outcome: .timedOut) }

@@ -4,8 +4,7 @@ import MockCore
 import Synchronization
 import WireJSON
 
-/// Finds the hazard `missing-handler`: a job all of whose webhooks ended in 404 or 405, or were redirected past
-/// their handler.
+/// Finds the hazard `missing-handler`: a job all of whose webhooks were redirected past their handler.
 ///
 /// A job is reported at its first such webhook. It is withdrawn when one of its webhooks has another outcome, or when
 /// the same route accepts another job's webhook.
@@ -22,11 +21,11 @@ final class MissingHandlers: Sendable {
     func note(_ completed: CompletedDelivery, report: (Finding) -> ReportedFinding) {
         let delivery = completed.delivery
         let outcome = completed.delivered.outcome
-        guard !delivery.isForSink, !delivery.isForContractSuite, delivery.fault?.end == nil else { return }
+        guard !delivery.isForSink, delivery.fault?.end == nil else { return }
         let route = "\(delivery.method) \(delivery.url.prefix { $0 != "?" })"
         state.withLock { state in
             if let finding = Self.finding(completed) {
-                // A correct handler may respond 404 to a webhook that a fault has forged or sent too early.
+                // A correct handler may redirect a webhook that a fault has forged or sent too early.
                 guard !delivery.isCopy, delivery.cause.faults.isEmpty, !state.workingRoutes.contains(route) else {
                     return
                 }
@@ -53,8 +52,7 @@ final class MissingHandlers: Sendable {
         let (delivery, redirects) = (completed.delivery, completed.delivered.redirects)
         func path(_ url: String) -> String { URLParts(completed.mask.masked(url)).path }
         func finding(_ status: Int, _ remark: String, advice: String) -> Finding {
-            let route = path(delivery.url)
-            let call = "\(delivery.method) \(route.isEmpty ? "/" : route)"
+            let call = completed.maskedRoute
             let message = "every webhook of a job got \(status) from \(call)\(remark)"
             return Hazard.missingHandler.finding(about: "\(call) \(status)", message, advice: advice)
         }
@@ -63,20 +61,11 @@ final class MissingHandlers: Sendable {
             let advice = "Exempt the handler's route from the login, and check the webhook's secret there."
             return finding(first.status, ", which leads to the login page \(path(first.url))", advice: advice)
         }
-        guard case .answered(let status) = completed.delivered.outcome else { return nil }
-        let finalURL = "Give the executor the handler's final URL."
-        if status == 404 || status == 405 {
-            if let last = redirects.last {
-                let remark = ", after a redirect that was followed with \(last.method) \(path(last.url))"
-                return finding(status, remark, advice: finalURL)
-            }
-            let part = status == 404 ? "URL" : "method"
-            return finding(status, "", advice: "Check that the executor's \(part) matches a route of the application.")
-        }
-        guard status < 400, let first = redirects.first, first.status == 301, first.method != delivery.method else {
-            return nil
-        }
-        let advice = finalURL + " A handler that has done its work should respond with a 2xx."
+        guard completed.delivered.outcome.succeeded, let first = redirects.first, first.status == 301,
+            first.method != delivery.method
+        else { return nil }
+        let advice =
+            "Give the executor the handler's final URL. A handler that has done its work should respond with a 2xx."
         return finding(301, ", which was followed with GET and without the body", advice: advice)
     }
 

@@ -11,25 +11,28 @@ final class WorldReports: WorldObserver {
         var hasBegun = false
         var mode = StrictMode()
         var hasVerdict = false
-        /// The `X-Mock-Run` of each webhook that a fault has changed.
-        var faultyRuns: Set<String> = []
     }
 
     /// The report of this world's test.
     let own = LiveReport()
     private let world: WorldName
     private let server: Statistics
+    let missingPath = MissingPath()
     private let missingHandlers = MissingHandlers()
+    private let webhookFailures = WebhookFailures()
+    private let hasVariant: @Sendable () -> Bool
     private let test: Mutex<Test>
 
-    init(of world: WorldName, server: Statistics) {
+    init(of world: WorldName, server: Statistics, hasVariant: @escaping @Sendable () -> Bool) {
         self.world = world
+        self.hasVariant = hasVariant
         self.server = server
         test = Mutex(Test(name: world == .default ? nil : "world \(world)"))
     }
 
     func beginTest(named name: String?, isCounted: Bool) {
         test.withLock { $0 = Test(name: name ?? $0.name, isCounted: isCounted, hasBegun: true) }
+        webhookFailures.beginTest()
     }
 
     /// Applies the test's options, so that the findings that it accepts do not fail the run.
@@ -61,33 +64,42 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
-    /// Whether a fault has changed a webhook with this key, which a correct handler may refuse by an assertion.
-    func isFaulty(run: String) -> Bool { test.withLock { $0.faultyRuns.contains(run) } }
+    /// In a world that tests share, one test's fault must not excuse the failed webhooks of the next.
+    func endSharedTest() { if !test.withLock({ $0.hasBegun }) { beginNextTest() } }
 
-    /// In a world that tests share, one test's fault must not excuse the assertions of the next.
-    func endSharedTest() { test.withLock { if !$0.hasBegun { $0.faultyRuns = [] } } }
-
-    func noteVerdict() { test.withLock { $0.hasVerdict = true } }
-
-    private func noteFaults(of delivery: Delivery) {
-        guard delivery.isCopy || !delivery.cause.faults.isEmpty, let run = delivery.headers[Delivery.runHeader] else {
-            return
-        }
-        test.withLock { _ = $0.faultyRuns.insert(run) }
+    func noteVerdict(endsTest: Bool) {
+        test.withLock { $0.hasVerdict = true }
+        if endsTest { beginNextTest() }
     }
 
-    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
-        if case .webhook(let delivery) = input.kind { noteFaults(of: delivery) }
+    private func beginNextTest() {
+        webhookFailures.beginTest()
+        missingPath.keepFinding()
+    }
+
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: ObservedTurn) {
+        guard response.status < 400 else { return }
+        switch input.kind {
+        case .control(_, let properties):
+            if properties.effect == .asksForTrouble { webhookFailures.expectTrouble() }
+            missingPath.note(properties.effect)
+        case .api(let request) where request.method != "GET": missingPath.noteWrite(in: turn)
+        default: break
+        }
     }
 
     func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
-        noteFaults(of: delivery.delivery)
-        if !reports(of: test.withLock { $0 }).isEmpty { missingHandlers.note(delivery, report: add) }
+        guard !reports(of: test.withLock { $0 }).isEmpty, !delivery.delivery.isForContractSuite else { return }
+        missingPath.note(delivery, in: turn, report: add)
+        missingHandlers.note(delivery, report: add)
+        if let finding = webhookFailures.finding(delivery, isInvited: { turn.world.hasOwnFault || hasVariant() }) {
+            add(finding)
+        }
     }
 
     func didReset(in turn: ObservedTurn) {
         missingHandlers.forgetJobs()
-        test.withLock { $0.faultyRuns = [] }
+        webhookFailures.beginTest()
         server.redirectedWrites.stopWaiting(in: world)
     }
 

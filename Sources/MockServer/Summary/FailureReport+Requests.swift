@@ -51,7 +51,7 @@ extension FailureReport {
     private func explanation(of request: MaskedRequest) -> [String] {
         let row = request.row
         let advice = row.nearest.first.map { "did you mean \($0)?" } ?? request.hint ?? ""
-        return details([excerpt(of: row.responseBody, ExchangeMask(row.recorded)), advice])
+        return details([Self.excerpt(of: row.responseBody, ExchangeMask(row.recorded)), advice])
     }
 
     var ignored: [String] {

@@ -33,7 +33,7 @@ extension FailureReport {
             let times = group.count > 1 ? ", \(group.count) times" : ""
             let line = "  \(last.delivery.cause.at.rfc3339()) \(group.name)\(times)"
             guard case .answered = last.delivered.outcome else { return [line] }
-            return [line] + details([excerpt(of: last.delivered.body, last.mask)])
+            return [line] + details([Self.excerpt(of: last.delivered.body, last.mask)])
         }
         let part = failed.all.count > failures.count ? ", the last \(failures.count) of \(failed.all.count) kinds" : ""
         return (places.isEmpty ? [] : ["webhooks that arrived: \(places.joined(separator: ", "))"])

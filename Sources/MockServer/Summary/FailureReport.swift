@@ -16,6 +16,7 @@ struct FailureReport {
     let deliveries: [CompletedDelivery]
     let pending: [PendingDeliveries.Row]
     let failedRuns: [FailedRun]
+    let missingPath: [String]
     /// What the application's clock shows, if the test runner knows.
     let applicationTime: Instant?
     /// How to make the application follow the world's clock, in the test runner's terms.
@@ -24,7 +25,7 @@ struct FailureReport {
     /// The lines contain users' text, so pass them through `TestSummary.printable` before printing.
     var lines: [String] {
         let parts = [
-            lastQuirks, clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, runs,
+            missingPath, lastQuirks, clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, runs,
             unsentWebhooks, faults, ignored, differences, quirks,
         ]
         return parts.flatMap(\.self) + unusedOtherClock
@@ -68,12 +69,19 @@ struct FailureReport {
 
     func details(_ texts: [String]) -> [String] { texts.filter { !$0.isEmpty }.map { "      \($0)" } }
 
-    /// The start of a response's body on one line, without Scheduler0's envelope.
-    func excerpt(of body: [UInt8], _ mask: ExchangeMask) -> String {
-        let text = mask.masked(body: body)
+    /// The start of a response's body on one line, without Scheduler0's envelope or a page's markup.
+    static func excerpt(of body: [UInt8], _ mask: ExchangeMask) -> String {
+        var text = mask.masked(body: body)
+        if text.first(where: { !$0.isWhitespace }) == "<" { text = withoutMarkup(text) }
         let json = (try? JSON.parse(text)) ?? .string(text)
         let message = (json["data"] ?? json).plainText.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         return PlainText.short(message, Self.bodyCharacters)
+    }
+
+    private static func withoutMarkup(_ page: String) -> String {
+        let parts = page.split(separator: "<").map { $0.split(separator: ">", maxSplits: 1) }
+        let shown = parts.filter { $0.count == 2 && !$0[0].hasPrefix("style") && !$0[0].hasPrefix("script") }
+        return shown.map { $0[1] }.joined(separator: " ")
     }
 
     func suffix(forFaults names: String?) -> String { names.map { "  (fault \($0))" } ?? "" }

@@ -23,7 +23,8 @@ enum TestSummary {
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all.map(MaskedRequest.init),
                 deliveries: world.deliveries.rows.all, pending: world.pending.rows, failedRuns: world.failures.rows,
-                applicationTime: runner.instant("applicationTime"), clockAdvice: runner.text("clockAdvice"))
+                missingPath: world.reports.missingPath.lines, applicationTime: runner.instant("applicationTime"),
+                clockAdvice: runner.text("clockAdvice"))
             return report.lines
         }
     }

@@ -15,7 +15,7 @@ enum TestVerdict {
         let setUp = try world.test.setUp()
         let hasPassed = body.text("outcome") == "passed"
         let isUnfinished = body.text("outcome") == "unfinished"
-        world.reports.noteVerdict()
+        world.reports.noteVerdict(endsTest: !isUnfinished)
         let found = setUp.strictMode.findings(in: world.reports.own.report)
         let newFindings = isUnfinished ? [] : world.test.takeNew(found)
         let findings = hasPassed ? newFindings.compactMap(setUp.strictMode.failure) : []
@@ -36,12 +36,9 @@ enum TestVerdict {
         // In a shared world, a later test may still use the set-up.
         let isOver = !isUnfinished && !(hasPassed && body.flag("continues"))
         let excused = (context.headers["X-Mock-Excused"] ?? "").split(separator: " ").map { $0.percentDecoded() }
-        let (now, missingPath, notes) = await world.withTurn { turn in
+        let (now, notes) = await world.withTurn { turn in
             if hasPassed { turn.world.noteEndOfTest(excusing: excused) }
-            return (
-                turn.now, isUnfinished ? nil : world.missingPath.takeWarning(in: turn.observed),
-                isOver ? UnusedNote.take(from: world, in: turn) : []
-            )
+            return (turn.now, isOver ? UnusedNote.take(from: world, in: turn) : [])
         }
         let unused = hasPassed && failure.isEmpty ? notes : []
         let rule = setUp.strictMode.rules.first { $0 == .failOnUnused || $0 == .standard }
@@ -63,7 +60,7 @@ enum TestVerdict {
             "warnings": TestSummary.printableList(warnings), "notices": .array(notices),
             "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
-            "missingPath": .string(missingPath ?? ""), "unused": .array(noted.map(\.json)),
+            "unused": .array(noted.map(\.json)),
         ])
     }
 

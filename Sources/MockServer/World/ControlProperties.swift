@@ -7,6 +7,8 @@ struct ControlProperties: Sendable {
         case replacesState
         case resets
         case setsForwarding, usesSink
+        /// Switches a fault on, or scripts outcomes.
+        case asksForTrouble
     }
 
     var effect = Effect.other

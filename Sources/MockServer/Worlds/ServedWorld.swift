@@ -15,7 +15,6 @@ final class ServedWorld: Sendable {
     let events: WorldEvents
     let recorder: Recorder
     let test = RunningTest()
-    let missingPath = MissingPath()
     let sweep: WorldSweep
     /// Only the default world has this, and only if the server was started with a recording.
     let replay: ReplayClient?
@@ -47,19 +46,19 @@ final class ServedWorld: Sendable {
         requests = RequestLog(in: recipe.logBudget)
         deliveries = DeliveryLog(in: recipe.logBudget)
         logResets = LogResets(requests, deliveries, failures)
-        reports = WorldReports(of: name, server: recipe.statistics)
         events = WorldEvents(clock: recipe.clock)
         pending = PendingDeliveries(clock: recipe.clock, events: events)
         recorder = Recorder(
             world, name: name.text, from: replayed?.checkpoint, wall: began, budget: recipe.logBudget,
             archive: instruments.archive)
         sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
+        reports = WorldReports(of: name, server: recipe.statistics) { [sweep] in sweep.hasVariant }
         replay = replayed.map { _ in ReplayClient(isReplaying: true) }
         inputFiles = instruments.inputFiles
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
         var observers: [any WorldObserver] = [
-            sweep, recorder, logResets, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
+            sweep, recorder, logResets, deliveries, pending, failures, flaskPrefix, reports, events, log,
         ]
         var overHTTP = recipe.deliveryClient
         overHTTP.noteUnlisted = { [reports, statistics = recipe.statistics] host in

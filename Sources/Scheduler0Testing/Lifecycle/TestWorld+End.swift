@@ -13,7 +13,6 @@ extension TestWorld {
         let failure: String
         let report: String
         let warnings: [String]
-        let missingPath: String
         let notices: [Notice]
         let saveTo: String
         let keep: Bool
@@ -43,10 +42,6 @@ extension TestWorld {
         let verdict: Verdict = try await control.read("POST", "test/verdict", facts)
         let test = PlainText.oneLine(self.test.name)
         for warning in verdict.warnings { Output.write("warning: \(test): \(warning)") }
-        if case let warning = verdict.missingPath, !warning.isEmpty {
-            let advice = #"to receive them, pass a path, as in deliver(to: url, path: "/hooks/due")"#
-            Output.write("warning: \(test): \(warning); \(advice)")
-        }
         for notice in verdict.notices { Output.warnOnce("\(test): \(notice.text)", cause: notice.cause) }
         if verdict.failed {
             var lines = ["\(test) failed in \(baseURL)", verdict.report]

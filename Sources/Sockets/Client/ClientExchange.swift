@@ -8,6 +8,7 @@ final class ClientExchange {
     private let keepsConnection: Bool
     private let reading: HTTPClient.Reading
     private let receiver: (@Sendable ([UInt8]) -> Void)?
+    private let onConnection: (@Sendable () -> Void)?
     private let server: HTTPAddress.Server
     private let client: HTTPClient
     private let promise: EventLoopPromise<HTTPClient.Answer>
@@ -32,6 +33,7 @@ final class ClientExchange {
         keepsConnection = request.keepsConnection
         reading = request.reading
         receiver = request.receiver
+        onConnection = request.onConnection
         self.server = server
         self.client = client
         self.promise = promise
@@ -100,6 +102,7 @@ final class ClientExchange {
     private func carry(on connection: ExchangeConnection) {
         guard !isOver else { return connection.close() }
         self.connection = connection
+        onConnection?()
         connection.send(self)
     }
 

@@ -22,6 +22,8 @@ package final class HTTPClient: Sendable {
         /// Lets any request share a connection, with a server that never closes an idle one. Such a request is sent
         /// again only if the server announces each request with a 102, and the connection closes before that.
         package var keepsConnection = false
+        /// Is called when the request has a connection, just before it is sent.
+        package var onConnection: (@Sendable () -> Void)?
 
         package init(
             _ method: String, _ url: String, headers: [(name: String, value: String)] = [], body: [UInt8] = [],

@@ -91,7 +91,8 @@ struct Environment: Sendable {
 
     private func isServiceLink(_ name: String) -> Bool { MockVariables.isServiceLink(name, variables[name] ?? "") }
 
-    private static let ofTestPackages = ["BINARY", "FAIL_ON_UNUSED", "STRICT", "SYNC_TIME", "TOKEN"].map { prefix + $0 }
+    private static let ofTestPackages = ["BINARY", "FAIL_ON_UNUSED", "KEEP_VARIABLES", "STRICT", "SYNC_TIME", "TOKEN"]
+        .map { prefix + $0 }
 
     private static func choices<Value: ExpressibleByArgument>(of type: Value.Type) -> String {
         let values = type.allValueStrings

@@ -25,12 +25,13 @@ from .proxies import exemptions
 from .run_servers import servers_of
 from .run_world import CopiedState, RunWorld, Writes
 from .set_up import settings_of_run
+from .variables import URL, Variables
 
 
 class Environment:
     """A pytest plugin that starts the run's server and sets the variables as soon as it is created."""
 
-    def __init__(self, config: pytest.Config, lines: list[str]) -> None:
+    def __init__(self, config: pytest.Config, lines: list[str], of_run: Variables) -> None:
         self._name = f"pytest-{os.urandom(6).hex()}"
         templates = dict(_assignment(line) for line in lines if not is_on(line))
         try:
@@ -51,10 +52,7 @@ class Environment:
         config.pluginmanager.register(JobScopes(self._run_world, has_scoped_jobs(config)))
         additions = _additions_of_exec(urlsplit(self._server.url).hostname or "")
         self._variables = {**variables, **_expanded(templates, {**variables, **additions})}
-        patch = pytest.MonkeyPatch()
-        config.add_cleanup(patch.undo)
-        for name, value in {**additions, **self._variables}.items():
-            patch.setenv(name, value)
+        of_run.set_for_run({**additions, **self._variables})
 
     def _stop(self) -> None:
         with suppress(MockError):
@@ -81,7 +79,7 @@ class Environment:
 
     def pytest_collection_finish(self) -> None:
         for name, value in self._variables.items():
-            if os.environ.get(name) != value:
+            if name != URL and os.environ.get(name) != value:  # An overwritten URL fails the tests.
                 warn(
                     f"{name} was changed after {ENVIRONMENT} had set it, so the application may not reach the mock; "
                     "remove it from pytest-env's settings, .env or conftest.py",

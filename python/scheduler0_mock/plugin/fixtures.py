@@ -10,11 +10,11 @@ import pytest
 
 from ..files import real_files
 from ..receivers import threads  # noqa: F401 (imported before a fixture can patch `threading`)
-from . import hooks, shell_values
+from . import hooks
 from .keys import WORLDS
 from .options import (
-    EXEC, MARKER, SETTINGS, add_options, check_switches, check_tls, detect_exec, environment_lines, fail,
-    limit_webhook_hosts, read_run_settings,
+    EXEC, MARKER, SETTINGS, add_options, check_switches, check_tls, environment_lines, fail, limit_webhook_hosts,
+    read_run_settings,
 )
 from .pytest_internals import add_last_finalizer
 
@@ -34,16 +34,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Runs before pytest-django reads its settings."""
-    detect_exec(early_config)
+    from .variables import variables_of  # pytest warns if it is not the first to import a plugin.
+
+    variables = variables_of(early_config)
     limit_webhook_hosts(early_config)
     if lines := environment_lines(early_config):
         from .environment import Environment
 
-        early_config.pluginmanager.register(Environment(early_config, lines))
-    elif not early_config.stash[EXEC] and (given := shell_values.from_shell()):
-        from .shell_variables import ShellVariables
-
-        early_config.pluginmanager.register(ShellVariables(early_config, given))
+        early_config.pluginmanager.register(Environment(early_config, lines, variables))
 
 
 def pytest_configure(config: pytest.Config) -> None:

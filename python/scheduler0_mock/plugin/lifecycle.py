@@ -5,7 +5,6 @@ from functools import partial
 
 import pytest
 
-from .. import missing_path
 from ..errors import MockError
 from ..forwarding import close_receiver
 from ..server import Server, is_ours
@@ -128,7 +127,6 @@ class WorldsOfTest:
 
     def _delete(self, own: OwnWorld, keep: bool) -> None:
         """Deletes a world, or with `keep` only ends its test, and adds its report to the run's."""
-        missing_path.end(own.world.url)
         close_receiver(own.world.url)
         start = partial(self.verdict.start_end, own, keep)
         is_strict = any(each.is_strict for each in [own, *self._worlds.values()])

@@ -35,9 +35,10 @@ OPTIONS = {
     "url": "use the server at this URL instead of starting one; each test still gets a new world",
     "token": "the admin token of that server",
     "binary": "the server executable to use instead of the bundled one",
+    "keep_variables": "leave SCHEDULER0_BASE_URL and the login as they are, except in tests that have a world",
     "tls": "serve HTTPS: a world's url is https://, client() trusts it, and ca_file is for other clients",
     "webhook_hosts": "the hosts besides this machine that webhooks may reach, or * (default: its containers)",
-    "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
+    "profile": "realistic (default); documented, for the API documentation; or server, for every known deviation",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
     "accept_difference": "do not fail on this difference from the real server, or this hazard; repeatable",
@@ -56,7 +57,7 @@ OPTIONS = {
 }
 #: The options that let findings fail a test.
 GATES = ["strict", "fail_on_ignored", "fail_on_hazards", "fail_on_unused"]
-_SWITCHES = [*GATES, "sync_time", "tls"]
+_SWITCHES = [*GATES, "sync_time", "tls", "keep_variables"]
 _ON, _OFF = ["1", "true", "yes", "on"], ["0", "false", "no", "off"]
 _KINDS: Dict[str, Dict[str, Any]] = {
     **{name: {"action": "store_true", "default": None} for name in _SWITCHES},
@@ -70,7 +71,9 @@ _PREFIX = "SCHEDULER0_MOCK_"
 #: These variables are not sent to the server. Only this plugin reads them, so the server would warn about them.
 _OWN_VARIABLES = [
     _PREFIX + name
-    for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "MIN_OPERATIONS", "SKIP_OPERATION", "SOURCE", "TLS"]
+    for name in [
+        "SYNC_TIME", "REPORT", "MIN_COVERAGE", "MIN_OPERATIONS", "SKIP_OPERATION", "SOURCE", "TLS", "KEEP_VARIABLES",
+    ]
 ]
 
 ENVIRONMENT = "scheduler0_mock_environment"
@@ -216,6 +219,8 @@ def checked_api(config: pytest.Config) -> Optional[str]:
 
 def environment_lines(config: pytest.Config) -> List[str]:
     """Returns the lines of the ini option `scheduler0_mock_environment`, or an empty list if it is off."""
+    if command_line(config, "scheduler0_mock_keep_variables"):  # The command line overrides the ini file.
+        return []
     lines = [line.strip() for line in ini_text(config, ENVIRONMENT).splitlines() if line.strip()]
     return [line for line in lines if line.lower() not in _OFF]
 
@@ -244,7 +249,7 @@ def check_switches(config: pytest.Config) -> None:
     for name, value in {**values, "scoped_jobs": ini_text(config, SCOPED_JOBS)}.items():
         if _is_misspelt(value):
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
-    if has_scoped_jobs(config) and not environment_lines(config):
+    if has_scoped_jobs(config) and not environment_lines(config) and not is_on(values["keep_variables"]):
         raise pytest.UsageError(f"{SCOPED_JOBS} needs {ENVIRONMENT}, without which no job is copied")
 
 

@@ -7,7 +7,7 @@ import pytest
 from .. import observers
 from ..files import real_files
 from . import run_report
-from .options import has_gate, is_judged
+from .options import has_gate
 
 
 class _FirstServer:
@@ -28,10 +28,8 @@ class _FirstServer:
 
 def pytest_configure(config: pytest.Config) -> None:
     patch = pytest.MonkeyPatch()
-    patch.setattr(observers, "default", _FirstServer(config) if is_judged(config) else None)
+    patch.setattr(observers, "default", _FirstServer(config))
     config.add_cleanup(patch.undo)
-
-
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

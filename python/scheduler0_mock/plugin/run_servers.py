@@ -70,6 +70,11 @@ class RunServers:
         self._is_rerun = False
         self._expects_failure = False
 
+    @property
+    def urls(self) -> list[str]:
+        """The URLs of the servers that the run has started, or connected to."""
+        return [server.url for server in self._watches]
+
     def start_own(self) -> Server:
         """Connects to the server of `scheduler0-mock exec` or to the configured URL, or else starts a server."""
         given = self._config.stash[EXEC]

@@ -1,5 +1,6 @@
 """The hooks around a test that has worlds. They are registered on first use, so other runs are not slowed."""
 
+import re
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -9,7 +10,6 @@ from typing import Any, Optional
 
 import pytest
 
-from .. import missing_path
 from ..control import query
 from ..errors import MockError
 from ..files import real_files
@@ -19,6 +19,7 @@ from ..world import World
 from .keys import TITLE, WORLDS
 from .options import IS_RERUN, environment_lines
 from .pytest_internals import watch_finalizers
+from .run_world import Writes
 
 #: The worlds' reports when a clean-up failed. The worlds are deleted before pytest reports that failure.
 _AT_CLEAN_UP = pytest.StashKey[dict[str, str]]()
@@ -26,6 +27,12 @@ _ADVICE = (
     "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
     "or sync_time=True in the marker."
 )
+_VARIABLES_ADVICE = (
+    "If the application reads SCHEDULER0_BASE_URL at import, set scheduler0_mock_environment = true in the ini file. "
+    "If a fixture reads it, let that fixture request scheduler0_mock."
+)
+#: How the usual clients word a connection to a port on which nothing listens.
+_REFUSED = re.compile(r"Connection ?refused|connection attempts failed|Connect call failed", re.IGNORECASE)
 _TRUST_ADVICE = (
     "  A client must trust the mock's authority, which is in scheduler0_mock.ca_file. If it reads its roots before the "
     "plugin starts, as aiohttp does under pytest-aiohttp, run `scheduler0-mock exec --tls -- pytest`."
@@ -55,7 +62,8 @@ def _note_failed_clean_up(item: pytest.Item, error: BaseException) -> None:
 
 def _describe_worlds(item: pytest.Item, output: str) -> dict[str, str]:
     worlds = item.stash[WORLDS].worlds.values() if WORLDS in item.stash else ()
-    return {world.url: _describe(world, output) for world in worlds}
+    has_fixed_url = bool(environment_lines(item.config))
+    return {world.url: _describe(world, output, has_fixed_url) for world in worlds}
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -122,16 +130,18 @@ def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None
             report.sections.append(section)
 
 
-def _describe(world: World, output: str) -> str:
+def _describe(world: World, output: str, has_fixed_url: bool) -> str:
     try:
         parameters = query(application_time=time.strftime("%FT%TZ", time.gmtime(time.time())), clock_advice=_ADVICE)
         try:
             # The application's clock does not matter if it cannot connect.
             trust = _certificate_advice(world, output)
-            text = "\n".join([*trust, world.call("GET", "test/summary" + ("" if trust else parameters))["text"]])
+            lines = [*trust, world.call("GET", "test/summary" + ("" if trust else parameters))["text"].rstrip("\n")]
+            if not (trust or has_fixed_url) and (_REFUSED.search(output) or not Writes(world).has_any()):
+                lines.append(_VARIABLES_ADVICE)
         except MockError as error:
-            text = str(error)
-        return "\n".join([text.rstrip("\n"), *_handler_errors(world.url), *missing_path.advice(world.url)])
+            lines = [str(error)]
+        return "\n".join([*lines, *_handler_errors(world.url)])
     except (Exception, pytest.fail.Exception) as error:  # The test's patches are active; raising would end the run.
         return f"the world cannot be described: {error!r}"
 

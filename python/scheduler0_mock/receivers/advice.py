@@ -1,5 +1,6 @@
 """Names the argument or call that may help when a handler fails on something that `deliver_to` has assumed."""
 
+import inspect
 from collections.abc import Iterator
 
 from .handling import Handling
@@ -9,6 +10,14 @@ from .targets import Target
 
 def no_response(target: Target) -> str:
     return f"the target of deliver_to() sent no response; {_other_interfaces(target)}"
+
+
+def advice_without_path(target: Target) -> list[str]:
+    """A function with further parameters is taken for an application, which needs a path."""
+    if target.is_function or not inspect.isroutine(target.application):
+        return []
+    kind = INTERFACES[target.interface]
+    return [f'the target of deliver_to() counts as {kind}; if it is a function, pass interface="function"']
 
 
 def advice_for(target: Target, handling: Handling) -> Iterator[str]:

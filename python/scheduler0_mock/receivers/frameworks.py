@@ -7,7 +7,6 @@ from contextlib import asynccontextmanager
 from contextvars import ContextVar
 from typing import Any
 
-from .error_handlers import watch_error_handlers
 from .handling import HANDLING
 
 #: The Quart applications that a webhook has reached, each with the background tasks that it had before.
@@ -58,7 +57,6 @@ def watch_exceptions(layers: list[Any], watched: set[tuple[str, str]]) -> None:
     for application in _instances(layers, "litestar", "Litestar"):
         if _note_server_error not in application.after_exception:
             application.after_exception.append(_note_server_error)
-    watch_error_handlers(_instances(layers, "flask", "Flask"))
     for name, signal, receiver in [
         ("django.core.signals", "got_request_exception", _note_exception),
         ("flask.signals", "got_request_exception", _note_exception),

@@ -29,7 +29,7 @@ def describe(receiver: Receiver) -> list[str]:
             "use `await scheduler0_mock.advance_async(...)` to advance, and a thread for any other call, "
             "as in `await asyncio.to_thread(scheduler0_mock.run, 1)`"
         )
-    return lines + sorted(receiver.advice)
+    return lines + sorted(receiver.advice) + receiver.advice_if_unused
 
 
 def _traceback(error: BaseException) -> str:

@@ -47,10 +47,8 @@ class Response:
 class Handling:
     """One call of the handler, including the background work that follows its response."""
 
-    def __init__(self, webhook: Webhook, is_urgent: bool, run: Optional[str] = None) -> None:
+    def __init__(self, webhook: Webhook, is_urgent: bool) -> None:
         self.webhook = webhook
-        #: The server's name for the webhook.
-        self.run = run
         #: Whether the webhook must be handled at once, without waiting for the test to call `advance`.
         self.is_urgent = is_urgent
         #: This is None until the handler has sent a complete response.
@@ -61,10 +59,6 @@ class Handling:
         self.scope: dict[str, Any] = {}
         #: The exceptions of the handler and its background work, even those the framework turned into a response.
         self.errors: list[BaseException] = []
-        #: An assertion that the application's error handler has taken.
-        self.caught_assertion: Optional[AssertionError] = None
-        #: A test file's `assert` that has failed, whoever has caught it.
-        self.failed_assert: Optional[AssertionError] = None
         #: Whether a synchronous handler was called on a thread that has a running event loop.
         self.is_inside_loop = False
         #: Whether an ASGI application was called without the state of a lifespan.
@@ -79,23 +73,10 @@ class Handling:
     def is_responded(self) -> bool:
         return self.response is not None
 
-    @property
-    def is_refused(self) -> bool:
-        """Whether the response is a 4xx. A failed assertion is then a validation."""
-        return self.response is not None and self.response.status in range(400, 500)
-
     def respond(self, response: Response) -> None:
         """The first complete response counts, whatever happens afterwards."""
         self.response = self.response or response
-        if not self.is_refused:
-            self.note(self.caught_assertion)
         self._responded.set()
-
-    def finish(self) -> None:
-        """Code that catches an `assert` has dealt with it, unless the webhook then fails."""
-        has_failed = self.response is not None and self.response.status >= 500
-        if has_failed and not any(isinstance(each, AssertionError) for each in self.errors):
-            self.note(self.failed_assert)
 
     def wait_for_response(self, seconds: float) -> None:
         if self._responded.wait(seconds):

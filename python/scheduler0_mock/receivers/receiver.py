@@ -12,7 +12,7 @@ from typing import Optional, TypeVar
 
 from . import frameworks
 from .addresses import keep_redirect, restore_redirected
-from .advice import advice_for, no_response
+from .advice import advice_for, advice_without_path, no_response
 from .connections import Connection
 from .deadlines import Deadlines
 from .dispatcher import WAIT_SECONDS, Dispatcher
@@ -32,20 +32,19 @@ _ORIGIN = "x-mock-origin"
 #: If the world sets a webhook timeout, this header holds it in milliseconds, or `none`.
 _TIMEOUT = "x-mock-timeout"
 _USUAL_TIMEOUT = 30_000
-#: This header names the webhook to the server.
-_RUN = "x-mock-run"
 #: A receiver keeps this many exceptions, and drops the oldest.
 MOST_ERRORS = 100
 
 
 class Receiver:
-    def __init__(self, target: Target, report_assertion: Callable[[AssertionError, Optional[str]], None]) -> None:
+    def __init__(self, target: Target, has_path: bool) -> None:
         self.target = target
-        self._report_assertion = report_assertion
         self.sees_headers = target.sees_headers
         self.errors: list[BaseException] = []
         #: Hints about the failed webhooks, for the failure report.
         self.advice: set[str] = set()
+        #: A hint for the failure report, which holds until the first webhook arrives.
+        self.advice_if_unused = [] if has_path else advice_without_path(target)
         #: What a wait has raised last. A handler's error on the test's thread reaches `errors` only afterwards.
         self._raised: Optional[BaseException] = None
         self._dispatcher = Dispatcher(target)
@@ -111,11 +110,11 @@ class Receiver:
 
         A complete response is sent shortly before the server's timeout, even if work is still running.
         """
-        urgency, origin, timeout, run = webhook.take_headers(_URGENT, _ORIGIN, _TIMEOUT, _RUN)
+        urgency, origin, timeout = webhook.take_headers(_URGENT, _ORIGIN, _TIMEOUT)
         scheme, _, executor_host = (origin or "http://").partition("://")
         webhook.scheme, webhook.host = self.target.scheme or scheme, self.target.host
         restore_redirected(webhook)
-        handling = Handling(webhook, is_urgent=urgency is not None, run=run)
+        handling = Handling(webhook, is_urgent=urgency is not None)
 
         seconds = None if timeout == "none" else int(timeout or _USUAL_TIMEOUT) / 1000
         margin = min(1.0, seconds / 4) if seconds else 0
@@ -149,10 +148,7 @@ class Receiver:
         except BaseException as error:
             handling.note(error)
             handling.respond(Response(500, body=f"{type(error).__name__}: {error}".encode(errors="replace")))
-        handling.finish()
         with self._lock:
             self.errors = [*self.errors, *handling.errors][-MOST_ERRORS:]
             self.advice = self.advice.union(advice_for(self.target, handling))
-        for each in handling.errors:
-            if isinstance(each, AssertionError) and not handling.is_refused:
-                self._report_assertion(each, handling.run)
+            self.advice_if_unused = []

@@ -27,7 +27,7 @@ struct WebhookCall {
         headers.append(("User-Agent", "Go-http-client/1.1"))
         if method != "HEAD" { headers.append(("Accept-Encoding", "gzip")) }
         let isInProcess = isForwarded && forwarding?.isInProcess == true
-        if isInProcess { headers += headersForTestPackage(body, isAwaited: isAwaited) }
+        if isInProcess { headers += headersForTestPackage(isAwaited: isAwaited) }
         var delivery = Delivery(
             id: id, method: method, url: url, headers: headers, body: body.serialized(),
             cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
@@ -41,10 +41,8 @@ struct WebhookCall {
     }
 
     /// The headers that a test package needs to call the handler as production would, and to respond in time.
-    private func headersForTestPackage(_ body: JSON, isAwaited: Bool) -> Headers {
-        let run = body["jobs"]?.arrayValue?.first ?? body
-        let key = "\(run["job"]?["id"]?.intValue ?? 0)@\(run["lastExecutionDateTime"]?.stringValue ?? "")"
-        var headers: Headers = [(Delivery.runHeader, key)]
+    private func headersForTestPackage(isAwaited: Bool) -> Headers {
+        var headers: Headers = []
         if isAwaited || !api.engine.clock.isFrozen { headers.append((Delivery.urgentHeader, "true")) }
         if let origin = api.origin(of: executor) { headers.append(("X-Mock-Origin", origin)) }
         if let timeout = api.options.webhookTimeout {
