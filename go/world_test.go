@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -270,4 +271,18 @@ func TestResetReturnsToTheOptionsAndKeepsTheHandler(t *testing.T) {
 		equal(t, w.Deliveries()[0].Status, 404)
 		w.Reset()
 	}
+}
+
+func TestAHandlerWaitsForTheTest(t *testing.T) {
+	world := New(t)
+	var calls atomic.Int32
+	world.DeliverTo(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { calls.Add(1) }), "/hook")
+	for range [3]int{} {
+		job := object{"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "test", "spec": "@daily"}
+		world.API("POST", "/jobs", []object{job}, nil)
+	}
+	time.Sleep(20 * time.Millisecond)
+	equal(t, calls.Load(), 0)
+	world.Advance(0)
+	equal(t, calls.Load(), 3)
 }

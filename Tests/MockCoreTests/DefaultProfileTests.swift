@@ -11,20 +11,22 @@ import WireJSON
         cron-seconds-first endless-cron-search finished-jobs-crash-server reports-crash-server
         running-jobs-are-requeued
         """,
+        .harmsAboveFirstLevel: "cleanup-retires-jobs",
+        .reproducedInTests: "deleted-jobs-readable new-jobs-are-unlisted pull-lists-inactive-jobs",
         .refusedInProduction: """
-        account-header-everywhere cleanup-retires-jobs executor-required job-creator-required past-dates-refused
+        account-header-everywhere executor-required job-creator-required past-dates-refused
         retry-max-three scopes-required spec-immutable update-needs-project
         """,
         .contradicted: """
         hourly-analytics no-leases patch-needs-trigger platform-models-cost prompts-cost-no-token
-        pull-lists-inactive-jobs settings-without-model snake-case-settings-only
+        settings-without-model snake-case-settings-only
         """,
         .unseen: """
         backups-belong-to-system empty-page-is-null executions-never-renewed followers-answer-twice
         months-of-thirty-days prompt-sizes-last restore-keeps-clock unusual-clock-changes
         """,
         .violatesDocument: """
-        deleted-jobs-readable double-body negative-limit-breaks-off negative-retries-accepted null-breaks-off
+        double-body negative-limit-breaks-off negative-retries-accepted null-breaks-off
         outcomes-have-no-identity
         """,
         .reproduced: """
@@ -62,11 +64,13 @@ import WireJSON
     }
 
     private func standings(_ test: TestWorld, of quirk: Quirk) -> [Difference.Standing] {
-        test.world.shared.differences.entries.map(\.difference).filter { $0.name == quirk.name }.map(\.standing)
+        test.world.shared.differences.takeNews().map(\.difference).filter { $0.name == quirk.name }.map(\.standing)
     }
 
     @Test(
-        arguments: Quirk.allCases.filter { [.harms, .refusedInProduction].contains($0.treatment) && !$0.isWarningOnly })
+        arguments: Quirk.allCases.filter {
+            [.harms, .harmsAboveFirstLevel, .refusedInProduction].contains($0.treatment) && !$0.isWarningOnly
+        })
     func whatProductionRefusesIsGraveUnlessTheLevelIsTheFirst(_ quirk: Quirk) throws {
         // The scenarios read each task once.
         let assumed = try world { $0.quirks = ["task-events-first": false] }
@@ -129,7 +133,7 @@ import WireJSON
 
     /// The documentation rejects the hour 30, so the last spec was written for the real server.
     @Test(
-        arguments: [("0 9 * * *", [.grave]), ("0 0 9 * * *", []), ("0 30 9 * *", [])]
+        arguments: [("0 9 * * *", [.reproducedHarm]), ("0 0 9 * * *", []), ("0 30 9 * *", [.announced])]
             as [(JSON, [Difference.Standing])])
     func aSpecThatRunsAtOtherTimesIsGraveUnderTheServersProfileToo(spec: JSON, found: [Difference.Standing]) throws {
         let test = try world { $0.profile = .server }

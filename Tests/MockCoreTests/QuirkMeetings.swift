@@ -352,6 +352,7 @@ extension TestWorld {
             call("POST", "/ai/prompt", ["prompt": "Remind me every day at 9am"])
             let query = quirk == .platformIsBedrock ? "provider=bedrock" : "search=9AM"
             return call("GET", "/ai/prompt-requests?\(query)").data["total"]?.text ?? ""
+        case .newJobsAreUnlisted: return accepts([:]) + (call("GET", "/jobs").data["total"]?.text ?? "")
         case .noAllowHeader: return "\(call("PATCH", "/jobs").headers.contains { $0.name == "Allow" })"
         }
     }

@@ -21,7 +21,7 @@ import WireJSON
         let (here, there) = (try documented.meet(quirk), try real.meet(quirk))
         #expect(here != there)
         #expect(documented.differences.contains(quirk.name) == quirk.facts.isReported, "\(documented.differences)")
-        #expect(real.differences.contains(quirk.name) == (quirk.treatment == .harms))
+        #expect(!real.differences.contains(quirk.name))
         // Strict mode fails on the same under every profile.
         let reproduced = real.world.shared.differences.takeNews().filter(\.difference.isReproduced).map(
             \.difference.name)

@@ -6,7 +6,9 @@ import Testing
 
 /// The calls of a world. `IntegrationTests/e2e/packages/test_swift_package.py` has the tests that must fail.
 @Suite(.alone) struct WorldTests {
-    private let daily = JobCreate(projectID: 123, timezone: "UTC", executorID: 456, spec: "0 0 9 * * *", data: "tea")
+    private let daily = JobCreate(
+        projectID: 123, timezone: "UTC", executorID: 456, spec: "0 0 9 * * *", data: "tea",
+        startDate: "2026-01-01T09:00:00Z", createdBy: "test")
 
     @MainActor @Test func aTestAndItsHandlerCanUseTheMainActor() async throws {
         var runs: [Timestamp?] = []
@@ -17,6 +19,20 @@ import Testing
             try await world.advance(by: .days(2))
         }
         #expect(runs == [nil, "2026-01-01T09:00:00Z"])
+    }
+
+    @Test func aHandlerWaitsForTheTest() async throws {
+        try await withWorld { world in
+            let calls = Mutex(0)
+            try await world.deliver { _ in calls.withLock { $0 += 1 } }
+            var job = daily
+            job.startDate = nil
+            _ = try await world.client().createJobs([job, job, job])
+            try await Task.sleep(for: .milliseconds(20))
+            #expect(calls.withLock { $0 } == 0)
+            try await world.advance(by: .zero)
+            #expect(calls.withLock { $0 } == 3)
+        }
     }
 
     @Test func concurrentWorldsAreIsolated() async throws {

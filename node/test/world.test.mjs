@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
 import { describe, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { MockError, newWorld, withWorld } from "../index.mjs";
 
@@ -26,6 +27,20 @@ function dailyJob(world, spec = "0 0 9 * * *") {
 test("the server starts although the test has stubbed spawn", async (t) => {
   t.mock.method(childProcess, "spawn", () => undefined);
   assert.deepEqual(await (await newWorld(t)).jobs(), []);
+});
+
+test("a handler waits for the test, but for two seconds at most", { timeout: 20_000 }, async (t) => {
+  const world = await newWorld(t), job = { projectId: 123, executorId: 456, timezone: "UTC", createdBy: "test" };
+  const create = () => world.api("POST", "/jobs", [{ ...job, spec: "@daily" }]);
+  let calls = 0;
+  await world.deliverTo((_, response) => response.end(`${++calls}`), "/hook");
+  for (let count = 0; count < 3; count++) await create();
+  await sleep(20);
+  assert.equal(calls, 0);
+  await world.advance(0);
+  assert.equal(calls, 3);
+  await create();
+  while (calls < 4) await sleep(50, null, { signal: t.signal });
 });
 
 test("an advance waits for a worker", async (t) => {

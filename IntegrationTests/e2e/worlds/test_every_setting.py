@@ -56,7 +56,7 @@ def start(tmp_path):
 
 def test_the_table_has_every_setting():
     control = json.loads((ROOT / "Sources/MockCore/Control/control.json").read_text())
-    assert {*TABLE, "apiLevelIsAssumed"} == control["components"]["schemas"]["Settings"]["properties"].keys()
+    assert {*TABLE, "apiLevelIsAssumed", "likeProduction"} == control["components"]["schemas"]["Settings"]["properties"].keys()
 
 
 @pytest.mark.parametrize("source", ["ini file", "option", "variable"])
@@ -77,7 +77,7 @@ def test_from_the_first_import(pytester, monkeypatch, source):
     pytester.makepyfile(f"""
         from conftest import SETTINGS, STATUS
         def test_it(scheduler0_mock):
-            assert SETTINGS == scheduler0_mock.settings() == {CHOSEN}
+            assert SETTINGS == scheduler0_mock.settings() == { {**CHOSEN, "likeProduction": True} }
             assert STATUS == 401
     """)
     result = pytester.runpytest_subprocess(*arguments)

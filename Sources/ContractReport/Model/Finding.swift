@@ -43,6 +43,8 @@ package struct Finding: Sendable, Hashable {
 
     package var severity: Severity
     package var standing = Standing.usual
+    /// Whether it is a difference from the documentation in which the mock has done as the real server does.
+    package var isReproduced = false
     /// Whether it belongs to a test, whose package decides if it fails.
     package var isInTest = false
     package internal(set) var kind = Kind.response
@@ -135,6 +137,7 @@ package struct Finding: Sendable, Hashable {
             occurrences += other.kept().occurrences
         }
         if other.standing > standing { (standing, summary, source) = (other.standing, other.summary, other.source) }
+        if !other.isReproduced { isReproduced = false }
         count += other.count
         seriousness = min(seriousness, other.seriousness)
         causes.formUnion(other.causes)

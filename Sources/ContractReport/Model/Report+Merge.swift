@@ -86,6 +86,7 @@ extension Report {
             severity: severity, source: json["source"]?.stringValue, count: max(1, try count(json["count"])))
         finding.operationID = json["operationId"]?.stringValue
         finding.uncheckedAPI = json["uncheckedApi"]?.stringValue
+        finding.isReproduced = json["reproduced"] == true
         finding.violations = (json["violations"]?.arrayValue ?? []).map(violation)
         finding.occurrences = (json["occurrences"]?.arrayValue ?? []).map { row in
             Finding.Occurrence(

@@ -124,7 +124,7 @@ package struct JSONReport: Sendable {
 
     private func finding(_ finding: Finding) -> JSON {
         let text = FindingText(finding, in: report.coverage)
-        let fields: JSONObject = [
+        var fields: JSONObject = [
             "severity": .string(finding.severity.rawValue), "cause": .string(finding.cause.id),
             "kind": .string(finding.kind.rawValue),
             "sentence": .string(text.sentence), "advice": Self.optional(text.advice),
@@ -140,6 +140,7 @@ package struct JSONReport: Sendable {
             "exchange": finding.exchange.map(Self.exchange) ?? .null,
             "occurrences": .array(finding.occurrences.map(Self.occurrence)),
         ]
+        if finding.isReproduced { fields["reproduced"] = true }
         return Self.object(fields, adding: "uncheckedApi", finding.uncheckedAPI)
     }
 

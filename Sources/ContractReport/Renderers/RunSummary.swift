@@ -17,7 +17,8 @@ package struct RunSummary: Sendable {
         var lines = [prefix + (totals + words.caveats).joined(separator: ", ")]
         lines += section(prefix + "contract violations:", violations)
         lines += section(prefix + "ignored input:", [.ignored])
-        lines += section(prefix + "differences from the real server:", [.difference])
+        lines += section(prefix + "differences from the real server:", [.difference]) { !$0.isReproduced }
+        lines += section(prefix + "the mock did as production does:", [.difference], \.isReproduced)
         lines += section(prefix + "hazards, which fail in production:", [.hazard]) { !$0.isDoubtful }
         lines += section(prefix + "hazards, which pass here and may fail in production:", [.hazard], \.isDoubtful)
         lines += report.unlistedHosts.summary(prefix: prefix, limit: Self.limitPerSection)

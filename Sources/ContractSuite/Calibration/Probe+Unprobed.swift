@@ -49,6 +49,7 @@ extension Probe {
         undecided("attempts-keep-their-request", "needs a job that runs and calls a receiver"),
         undecided("finished-jobs-are-rewritten", "needs a job that runs and calls a receiver"),
         undecided("test-invoke-retries", "needs a receiver that counts its calls"),
+        undecided("new-jobs-are-unlisted", "a race, which a few requests cannot rule out"),
         undecided("patch-needs-trigger", "concerns Flask-APScheduler"),
         undecided("scheduler-never-recovers", "concerns Flask-APScheduler"),
     ]

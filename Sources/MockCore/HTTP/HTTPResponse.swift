@@ -76,6 +76,8 @@ package struct Notes: Sendable {
     package internal(set) var riskyPrompt: String?
     /// The quirks that are on and have shaped the response.
     package internal(set) var quirks: [Quirk] = []
+    /// Whether the response is a list that has a row of the quickstart world.
+    package internal(set) var listsSampleRow = false
     /// The IDs of the jobs that have already been created when `POST /jobs` responds.
     var createdJobs: [Int64] = []
 

@@ -37,10 +37,11 @@ package struct SettingsLayers: Sendable {
             return stored
         }
         // A saved state has complete settings, so it inherits none. Quirks that were switched since it was saved are
-        // thereby reset.
+        // thereby reset. A state from `serve` does not have `likeProduction`, and must not take it from a test.
         let isComplete = ["apiLevel", "profile", "quirks", "deliveries"].allSatisfy { seed[$0] != nil }
         var stored = isComplete ? StoredSettings() : inherited
-        stored.change(Self.resolve([seed, overrides]))
+        let kept: JSON = ["likeProduction": inherited.applied["likeProduction"] ?? .null]
+        stored.change(Self.resolve([kept, seed, overrides]))
         return stored
     }
 

@@ -45,6 +45,8 @@ public struct WorldOptions: Sendable {
     public var profile = Profile.realistic
     /// Quirks that are switched on or off by name, overriding the profile.
     public var quirks: [String: Bool] = [:]
+    /// Whether the world gives a test production's refusals and races. The test packages and `exec` choose it.
+    package var likeProduction: Bool?
     public var operatorUsername = "username"
     public var operatorPassword = "password"
     public var seed = Seed.quickstart
@@ -104,6 +106,7 @@ extension WorldOptions {
             "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
         ]
         if assumesLevel, assumesNewAI || apiLevel == .v1_2 { settings["apiLevelIsAssumed"] = true }
+        if let likeProduction { settings["likeProduction"] = .bool(likeProduction) }
         if let executionQuota { settings["executionQuota"] = executionQuota.json }
         if let webhookTimeout { settings["webhookTimeout"] = .string(webhookTimeout.text) }
         if let leaseTTLSetting { settings["leaseTtl"] = .string(leaseTTLSetting.iso8601) }
@@ -123,6 +126,7 @@ extension WorldOptions {
             options.assumesLevel = settings.json["apiLevelIsAssumed"] == true
         }
         options.profile = settings.text("profile").flatMap(Profile.init(rawValue:)) ?? profile
+        options.likeProduction = settings.json["likeProduction"]?.boolValue ?? likeProduction
         options.deliveries = settings.text("deliveries").flatMap(Deliveries.init(rawValue:)) ?? deliveries
         options.executionQuota = settings.json["executionQuota"].flatMap(ExecutionQuota.init) ?? executionQuota
         if let text = settings.text("webhookTimeout") {

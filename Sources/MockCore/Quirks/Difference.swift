@@ -6,6 +6,10 @@ package struct Difference: Hashable, Sendable {
         case ofSeed
         /// The mock has done as the real server does. Only strict mode mentions it.
         case reproduced
+        /// As `reproduced`, but the run's summary names it.
+        case announced
+        /// The mock has done as the real server does, and it fails a test with no option, because no response shows it.
+        case reproducedHarm
         /// It is a warning, and fails in strict mode.
         case usual
         /// It fails a test with no option.
@@ -26,7 +30,7 @@ package struct Difference: Hashable, Sendable {
     static let apiLevel = "api-level"
     package static let names = Quirk.allCases.map(\.name) + [apiLevel]
 
-    package var isReproduced: Bool { standing == .reproduced }
+    package var isReproduced: Bool { standing == .reproduced || standing == .announced || standing == .reproducedHarm }
 
     /// Differences of one name are counted together only if their advice is the same, so that no advice is hidden.
     package func isCounted(with other: Difference) -> Bool {

@@ -17,8 +17,24 @@ extension Differences {
         _ realBehaviour: () -> String
     ) {
         if isReproduced, mildest == .ofSeed { return }
-        let isGrave = quirk.treatment == .harms || quirk.treatment == .refusedInProduction && !isAtFirstLevel
-        let standing = isReproduced ? .reproduced : mildest ?? (isGrave ? .grave : .usual)
+        let standing = isReproduced ? (quirk.isAnnounced ? .announced : .reproduced) : standing(of: quirk)
+        note(quirk, as: standing, when: condition, at: pointer, realBehaviour)
+    }
+
+    /// What the quirk means for a test where the mock does not reproduce it.
+    func standing(of quirk: Quirk) -> Difference.Standing {
+        if let mildest { return mildest }
+        switch quirk.treatment {
+        case .harms: return .grave
+        case .harmsAboveFirstLevel, .refusedInProduction: return isAtFirstLevel ? .usual : .grave
+        default: return .usual
+        }
+    }
+
+    func note(
+        _ quirk: Quirk, as standing: Difference.Standing, when condition: Condition, at pointer: String,
+        _ realBehaviour: () -> String
+    ) {
         note(quirk.name, condition, standing) {
             Difference(name: quirk.name, pointer: pointer, sentence: realBehaviour(), instead: quirk.facts.instead)
         }

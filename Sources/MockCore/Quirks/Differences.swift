@@ -51,7 +51,7 @@ package final class Differences {
     /// The quirks that are on and have changed a response or a run, in the order in which they were first triggered.
     var triggeredQuirks: [Quirk] = []
     var quirksOfRequest: [Quirk] = []
-    /// Whether API level 1.0 was chosen, whose documentation shows requests that the real server refuses.
+    /// See ``WorldOptions/isAtFirstLevel``.
     var isAtFirstLevel = false
     /// See ``excusing(as:_:)``.
     var mildest: Difference.Standing?

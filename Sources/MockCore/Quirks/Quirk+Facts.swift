@@ -63,13 +63,13 @@ extension Quirk {
                 [77], "Changing a job's dates or time zone takes effect immediately.",
                 server: "An update does not move the run that is already scheduled, and a new startDate affects no "
                     + "run at all.",
-                instead: "To reschedule a job, delete it and create a new one.")
+                instead: "To reschedule a job, delete it and create a new one with a startDate, or that runs at once.")
         case .idleJobsStayIdle:
             QuirkFacts(
                 [78], "A reactivated job runs again.",
                 server: "A job that has ended, was created inactive, or became due while it was inactive or had "
                     + "a local executor, does not run until the server restarts.",
-                instead: "Create a new job instead of reactivating an inactive one.")
+                instead: "Create a new job with a startDate instead of reactivating an inactive one.")
         case .retriesOfRetries:
             QuirkFacts(
                 [82, 83], "A failed run is retried up to retryMax times, and every attempt is logged.",
@@ -136,7 +136,8 @@ extension Quirk {
             QuirkFacts(
                 [43], "PUT can change a job's spec.",
                 server: "A PUT with a different spec is rejected with 400.",
-                instead: "To change the spec, delete the job and create a new one.",
+                instead:
+                    "To change the spec, delete the job and create a new one with a startDate, or that runs at once.",
                 evidence: .partlyRun("it keeps the spec but returns 200"))
         case .updateNeedsProject:
             QuirkFacts(
@@ -543,7 +544,8 @@ extension Quirk {
             QuirkFacts(
                 [110], "PUT /jobs/{id} stores every field that is sent.",
                 server: "A job's PUT ignores a retryMax of 0, and timezoneOffset without timezone.",
-                instead: "To turn retries off, create a new job. Send timezoneOffset together with timezone.")
+                instead: "To turn retries off, create a new job with a startDate. Send timezoneOffset together with "
+                    + "timezone.")
         case .updateStoresReadOnlyFields:
             QuirkFacts(
                 [111], "PUT /jobs/{id} ignores createdBy and dateModified.",
@@ -663,7 +665,7 @@ extension Quirk {
                     + "quota had stopped sends the lastExecutionDateTime of its first run again, so a handler may "
                     + "discard the run as a repeat.",
                 instead: "Add executions with PUT /accounts/{id}/execution-count instead, and replace the jobs that "
-                    + "the quota has stopped with new ones.")
+                    + "the quota has stopped with new ones that have a startDate.")
         case .testInvokeRetries:
             QuirkFacts(
                 [131], "A test invocation calls the executor once.",
@@ -706,6 +708,12 @@ extension Quirk {
                 [139], "The search of the prompt log finds the exact text.",
                 server: "The search of the prompt log ignores the case of ASCII letters.",
                 instead: "Filter the results yourself if the case matters.", isReported: false)
+        case .newJobsAreUnlisted:
+            QuirkFacts(
+                [140], "A job can be listed as soon as POST /jobs has returned 202.",
+                server: "A task creates the jobs after the 202, so the next list usually lacks them.",
+                instead: "Poll GET /async-tasks/{id} until its state is 2, and only then list the jobs.",
+                isReported: false)
         }
     }
 }

@@ -145,6 +145,8 @@ package enum Quirk: Int, CaseIterable, Sendable {
     case newExecutorsAreTrimmed
     case platformIsBedrock
     case promptSearchIgnoresCase
+    // Jobs, continued
+    case newJobsAreUnlisted
 
     /// Whether the mock never reproduces the quirk, and so reports it under every profile.
     package var isWarningOnly: Bool {
@@ -161,8 +163,8 @@ package enum Quirk: Int, CaseIterable, Sendable {
     /// which may rely on how the default profile ends a one-time job, sets the clock back or shows a backup's task.
     package var isSwept: Bool { ![.reportedJobsStayActive, .restoreKeepsClock, .backupsBelongToSystem].contains(self) }
 
-    /// The quirks of the real server.
-    static let all = Set(allCases.filter { !$0.isRefuted })
+    /// The quirks of the profile `server`. The race of a new job's list is only for tests.
+    package static let all = Set(allCases.filter { !$0.isRefuted && $0 != .newJobsAreUnlisted })
 
     /// The name in options, headers and lists, such as `cron-seconds-first`.
     package var name: String { Self.names[rawValue] }
@@ -199,15 +201,5 @@ extension Set<Quirk> {
     func storedCronSpec(_ text: String) throws(CronError) -> CronSpec {
         if let spec = try? cronSpec(text) { return spec }
         return try without(.cronLibrarySyntax).cronSpec(text)
-    }
-}
-
-extension WorldOptions {
-    /// The profile's quirks, adjusted by those that were switched on or off individually.
-    var chosenQuirks: Set<Quirk> {
-        quirks.reduce(into: profile.quirks) { chosen, choice in
-            guard let quirk = Quirk(name: choice.key) else { return }
-            if choice.value { chosen.insert(quirk) } else { chosen.remove(quirk) }
-        }
     }
 }

@@ -8,10 +8,11 @@ struct QuirkState {
     var otherJobs: [Int64: OtherJobs.State] = [:]
     /// Accounts that have paid for a prompt with a token: see `Quirk.promptsCostNoToken`.
     var tokenSpenders: Set<Int64> = []
-    /// The specs that the mock itself has suggested to clients of level 1.0, or written for `/ai/schedule`.
+    /// The specs that the mock itself has suggested to clients of level 1.0.
     private(set) var promptSpecs: Set<String> = []
     /// For each task, the state change to return next in place of the task: see `Quirk.taskEventsFirst`.
     var taskEvents: [Int64: TaskState] = [:]
+    var unlistedJobs = UnlistedJobs()
     /// For each executor, its updates since it was last read: see `Quirk.executorUpdateAnswersFirst`.
     var unreadUpdates: [Int64: Int] = [:]
     /// The one-time jobs that a report has made inactive, which it does not on the real server.

@@ -50,13 +50,14 @@ package final class CheckpointCoder {
         let counters = try world.engine.store.access(world.engine.counters).map { name, value -> JSON in
             ["counter": .string(name), "at": .int(value)]
         }
-        // Task events are the only state of the quirks that affects a response.
+        // Only the state of the quirks that affects a response is written.
         let events = world.scheduler0.quirkState.taskEvents.sorted { $0.key < $1.key }.map { task, state -> JSON in
             ["task": .int(task), "state": .int(state.rawValue)]
         }
         return [
             "counters": .array(counters), "taskEvents": .array(events),
-            "otherJobs": world.scheduler0.quirkState.otherJobs.json, "state": try stateDocument(of: world),
+            "otherJobs": world.scheduler0.quirkState.otherJobs.json,
+            "unlistedJobs": world.scheduler0.quirkState.unlistedJobs.json, "state": try stateDocument(of: world),
         ]
     }
 
@@ -108,6 +109,7 @@ package final class CheckpointCoder {
             world.scheduler0.quirkState.taskEvents[task] = state
         }
         world.scheduler0.quirkState.otherJobs = .init(json: json["otherJobs"] ?? [])
+        world.scheduler0.quirkState.unlistedJobs = UnlistedJobs(json: json["unlistedJobs"] ?? [])
         return try Snapshot(of: world)
     }
 

@@ -35,6 +35,7 @@ extension World {
                 let triggered = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
             else { continue }
             delivery.cause.faults.append(triggered.name)
+            revealNewJobs()
             // This stores the fault's count.
             engine.catchUp()
             return EarlyWebhook(delivery: delivery, isLoggedWithRun: hasBegun || triggered.effect.isInjected)

@@ -2,4 +2,7 @@ extension World {
     /// The quirks that are on and have changed a response or a run since the last reset, in the order in which they
     /// were first triggered.
     package var triggeredQuirks: [Quirk] { shared.differences.triggeredQuirks }
+
+    /// Lets every list have the new jobs, because time passes or a fault has slowed their request.
+    package func revealNewJobs() { scheduler0.quirkState.unlistedJobs = UnlistedJobs() }
 }

@@ -9,9 +9,13 @@ extension World {
     package func handle(_ request: APIRequest, wall: Instant) -> HandlerResult {
         tick(wall: wall)
         defer { engine.catchUp() }
-        return withFaults(request) { api in
+        let result = withFaults(request) { api in
             notingDifferences(of: request) { notingWrite(request) { api.serve(request) } }
         }
+        if case .response(let response) = result, response.notes.fault != nil, !response.notes.createdJobs.isEmpty {
+            revealNewJobs()
+        }
+        return result
     }
 
     /// The response to a request whose wait has timed out.

@@ -81,7 +81,7 @@ extension World {
         shared.quirks = options.chosenQuirks
         scheduler0.use(options)
         shared.differences.switches = options.quirks
-        shared.differences.isAtFirstLevel = options.apiLevel == .v1_0 && !options.assumesLevel
+        shared.differences.isAtFirstLevel = options.isAtFirstLevel
         (flask.zone, flask.login, flask.settings) = (options.flaskTimezone, options.flaskAuth, options.flask)
     }
 

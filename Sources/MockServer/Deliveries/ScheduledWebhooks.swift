@@ -5,6 +5,7 @@ import MockCore
 final class ScheduledWebhooks {
     var numbers: DeliveryNumbers
     let early = EarlyWebhooks()
+    let held = HeldWebhooks()
 
     private let clock: WallClock
     private let sinks: SinkLine
@@ -28,15 +29,22 @@ final class ScheduledWebhooks {
         if queue.generation != world.generation {
             queue.generation = world.generation
             queue.drop { !world.awaits($0) }
+            held.drop { !world.awaits($0) }
             early.reload(from: world)
             numbers.drop { !world.awaits($0) }
         }
         let launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
         numbers.launch(launched)
         let queued = launched.filter { actor.isStopped || early.replaces($0) || !sinks.add($0, in: actor) }
-        queue.append(queued)
         // The request that has launched them must be finished first, because what follows it reads the world.
         if queued.count < launched.count, !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
+        // What a running handler causes follows it at once.
+        let holds = !queued.isEmpty && world.isClockFrozen && actor.followsClock && !queue.hasHandlerInProcess
+        start(held.pass(queued, holds: holds, in: actor), in: actor)
+    }
+
+    func start(_ deliveries: [Delivery], in actor: isolated WorldActor) {
+        queue.append(deliveries)
         while !actor.isStopped, let next = queue.popStartable() {
             let delivery = actor.prepared(next)
             let isSentNow = !early.replaces(delivery) && delivery.copies != .forged
@@ -63,7 +71,10 @@ final class ScheduledWebhooks {
         return true
     }
 
-    func cancel() { queue.cancel() }
+    func cancel() {
+        queue.cancel()
+        held.drop { _ in true }
+    }
 
     private static func serveSinksSoon(of actor: WorldActor) {
         Task(executorPreference: LongWork.threads) { await actor.serveSinks() }

@@ -92,8 +92,13 @@ extension Finding {
         let difference = entry.difference
         self.init(
             .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
-            severity: difference.isReproduced ? .deviation : .warning, count: entry.count)
-        standing = difference.standing == .grave ? .grave : difference.standing == .ofSeed ? .ofSeed : .usual
+            severity: difference.standing == .reproduced ? .deviation : .warning, count: entry.count)
+        isReproduced = difference.isReproduced
+        switch difference.standing {
+        case .grave, .reproducedHarm: standing = .grave
+        case .ofSeed: standing = .ofSeed
+        case .usual, .reproduced, .announced: standing = .usual
+        }
     }
 }
 

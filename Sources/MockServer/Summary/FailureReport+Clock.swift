@@ -27,11 +27,11 @@ extension FailureReport {
         return ["the clocks differ: the application sent \(date), which is near \(clock)", "  \(adviceOnClock)"]
     }
 
-    /// A note for the end of the report, if the clocks differ and the requests have only other dates. It comes last because
-    /// most applications with a different clock never use it for a job.
+    /// A note for the end of the report, if the clocks differ and a request has a later date that may come from
+    /// the application's clock. It comes last because a test may as well have written that date.
     var unusedOtherClock: [String] {
         guard let applicationTime, mayHaveOtherClock, otherClock.isEmpty,
-            requests.contains(where: { !$0.row.dates.isEmpty })
+            requests.contains(where: { !$0.row.dates(since: applicationTime).isEmpty })
         else { return [] }
         return ["note: the clocks differ, and the application's shows \(applicationTime). \(adviceOnClock)"]
     }
@@ -41,15 +41,17 @@ extension RequestRow {
     /// A date in the request that was probably computed from the wall clock and not from the world's.
     fileprivate func date(near wall: Instant) -> Instant? {
         guard wall.distance(from: notes.at) > .days(1) else { return nil }
-        return dates.first { $0.distance(from: wall) < min(.days(32), $0.distance(from: notes.at)) }
+        return dates(since: wall).first { $0.distance(from: wall) < min(.days(32), $0.distance(from: notes.at)) }
     }
 
-    fileprivate var dates: [Instant] {
+    /// The dates of the request after the day before `present`.
+    fileprivate func dates(since present: Instant) -> [Instant] {
         let body = (try? JSON.parse(call.body)) ?? .null
         let fields: [String] = (body.arrayValue ?? [body]).flatMap { object in
             ["startDate", "endDate", "run_date", "start_date", "end_date"].map { object.plainText($0) }
         }
         return (fields + call.query.map(\.value)).compactMap { Instant(text: $0, in: .utc) }
+            .filter { $0 > present - .days(1) }
     }
 }
 

@@ -74,21 +74,13 @@ extension FailureReport {
             limit: max(Self.longList, differences.count))
     }
 
-    private var quirksOfLastResponse: [Quirk] { requests.last?.row.notes.quirks ?? [] }
-
-    var lastQuirks: [String] {
-        // Unset dates are in most responses, so they are the least likely cause.
-        let dates = quirksOfLastResponse.filter { $0 == .zeroDates || $0 == .lastExecutionUnset }
-        let others = quirksOfLastResponse.reversed().filter { !dates.contains($0) }
-        return section("in its last response, the mock did as the real server does:", (others + dates).map(lines))
-    }
-
-    private func lines(of quirk: Quirk) -> [String] { ["  \(quirk.explanation)"] + details([quirk.facts.instead]) }
-
-    var quirks: [String] {
-        let others = facts.triggeredQuirks.filter { !quirksOfLastResponse.contains($0) }
-        let items = others.sorted { $0.consequence < $1.consequence }.map(lines)
-        return section("quirks of the real server that the test met:", items, limit: items.count)
+    /// A test that expects only its own rows finds the sample ones too.
+    var sampleData: [String] {
+        guard requests.contains(where: \.row.notes.listsSampleRow) else { return [] }
+        return [
+            "the world began with sample data, which a list has returned: project 123 and executor 456",
+            #"  To begin without them, give the test the seed {"projects": [], "executors": []}."#,
+        ]
     }
 
     private func title(_ request: MaskedRequest) -> String {
@@ -98,7 +90,7 @@ extension FailureReport {
 
 extension MaskedRequest {
     /// The status is 0 if the connection was closed without a response.
-    fileprivate var isRefused: Bool { row.status >= 400 || row.status == 0 }
+    var isRefused: Bool { row.status >= 400 || row.status == 0 }
 
     /// This only tells refusals apart. It is not masked.
     fileprivate var errorText: String { isRefused ? String(decoding: row.responseBody.prefix(300), as: UTF8.self) : "" }

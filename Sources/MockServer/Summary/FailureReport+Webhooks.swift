@@ -1,13 +1,17 @@
 import CivilTime
+import ContractReport
 import MockCore
 import WireJSON
 
 /// The lines about webhooks that arrived, failed, are still being handled or were never sent.
 extension FailureReport {
-    /// Webhooks that failed in the same way share one line, which shows the last response.
-    var webhooks: [String] {
-        var arrived = Groups<CompletedDelivery>()
-        var failed = Groups<CompletedDelivery>()
+    private static let webhookCharacters = 500
+
+    /// - Parameter name: Makes the name of a group from a delivery and its destination.
+    private func grouped(_ deliveries: [CompletedDelivery], _ name: (CompletedDelivery, _ place: String) -> String)
+        -> Groups<CompletedDelivery>
+    {
+        var groups = Groups<CompletedDelivery>()
         var placesByURL: [String: String] = [:]
         for delivery in deliveries {
             var place =
@@ -17,17 +21,25 @@ extension FailureReport {
                 }
             placesByURL[delivery.delivery.url] = place
             if let redirect = delivery.delivered.redirects.last { place += " (redirected, as \(redirect.method))" }
-            let outcome = delivery.delivered.outcome
-            if outcome.succeeded {
-                arrived.add(delivery, to: place)
-            } else {
-                let jobs = delivery.delivery.cause.jobs.map(\.plainText).joined(separator: ", ")
-                let reason = outcome.description + suffix(forFaults: delivery.faultNames)
-                failed.add(delivery, to: "job \(jobs) to \(place): \(reason)")
-            }
+            groups.add(delivery, to: name(delivery, place))
         }
+        return groups
+    }
+
+    var arrivedWebhooks: [String] {
+        let arrived = grouped(deliveries.filter(\.delivered.outcome.succeeded)) { $1 }
         var places = arrived.all.prefix(Self.shortList).map { "\($0.count) at \($0.name)" }
         if arrived.all.count > places.count { places.append("and at \(arrived.all.count - places.count) more") }
+        return places.isEmpty ? [] : ["webhooks that arrived: \(places.joined(separator: ", "))"]
+    }
+
+    /// Webhooks that failed in the same way share one line, which shows the last response.
+    var failedWebhooks: [String] {
+        let all = deliveries.filter { !$0.delivered.outcome.succeeded }
+        let failed = grouped(all) { delivery, place in
+            let jobs = delivery.delivery.cause.jobs.map(\.plainText).joined(separator: ", ")
+            return "job \(jobs) to \(place): \(delivery.delivered.outcome)\(suffix(forFaults: delivery.faultNames))"
+        }
         let failures = failed.all.suffix(Self.shortList).map { group in
             let last = group.last
             let times = group.count > 1 ? ", \(group.count) times" : ""
@@ -36,8 +48,10 @@ extension FailureReport {
             return [line] + details([Self.excerpt(of: last.delivered.body, last.mask)])
         }
         let part = failed.all.count > failures.count ? ", the last \(failures.count) of \(failed.all.count) kinds" : ""
-        return (places.isEmpty ? [] : ["webhooks that arrived: \(places.joined(separator: ", "))"])
-            + section("webhooks that failed\(part):", failures)
+        let body = all.first { $0.delivered.hadConnection }.map {
+            "  the first was sent: \(PlainText.short($0.mask.masked(body: $0.delivery.body), Self.webhookCharacters))"
+        }
+        return section("webhooks that failed\(part):", failures) + (body.map { [$0] } ?? [])
     }
 
     var pendingWebhooks: [String] {

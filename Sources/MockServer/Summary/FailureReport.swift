@@ -25,8 +25,9 @@ struct FailureReport {
     /// The lines contain users' text, so pass them through `TestSummary.printable` before printing.
     var lines: [String] {
         let parts = [
-            missingPath, lastQuirks, clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, runs,
-            unsentWebhooks, faults, ignored, differences, quirks,
+            missingPath, failedWebhooks, likelyCauses, otherClock, quota, ignored, differences, lastQuirks, clock,
+            workers,
+            lastRequests, sampleData, arrivedWebhooks, pendingWebhooks, runs, unsentWebhooks, faults, otherQuirks,
         ]
         return parts.flatMap(\.self) + unusedOtherClock
     }

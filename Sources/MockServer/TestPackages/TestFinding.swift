@@ -15,13 +15,13 @@ struct TestFinding: Sendable {
     let neverFails: Bool
     let standing: Finding.Standing
     /// Whether it is a quirk that the mock has reproduced, of which a passing test hears nothing.
-    let isReproduced: Bool
+    let isQuiet: Bool
     private let operationID: String?
 
     init(_ finding: Finding, in report: Report) {
         let text = FindingText(finding, in: report.coverage)
         standing = finding.standing
-        isReproduced = finding.severity == .deviation
+        isQuiet = finding.severity == .deviation
         kind = finding.kind
         cause = finding.cause.id
         count = Int64(finding.count)

@@ -19,7 +19,7 @@ enum TestVerdict {
         let found = setUp.strictMode.findings(in: world.reports.own.report)
         let newFindings = isUnfinished ? [] : world.test.takeNew(found)
         let findings = hasPassed ? newFindings.compactMap(setUp.strictMode.failure) : []
-        let allowed = newFindings.filter { !$0.isReproduced && setUp.strictMode.failure(for: $0) == nil }
+        let allowed = newFindings.filter { !$0.isQuiet && setUp.strictMode.failure(for: $0) == nil }
         let hosts = world.reports.own.report?.unlistedHosts.all ?? []
         // `exec` prints a summary of its own.
         let notices = setUp.environment.exec == nil ? allowed.map(\.notice) + hosts.map(notice) : []

@@ -11,7 +11,7 @@ actor WorldActor {
     private let world: World
     private let clock: WallClock
     /// If this is false, as in a replay, time moves only through ``setWall(_:)`` and no alarm rings.
-    private let followsClock: Bool
+    let followsClock: Bool
     private let client: any DeliveryClient
     /// Whether a world's name in a webhook's URL leads to this world.
     private let isAlias: @Sendable (String, Delivery.ID) -> Bool
@@ -80,6 +80,16 @@ actor WorldActor {
         defer { if closesGate { gate.callsInProgress -= 1 } }
         beginTurn()
         guard properties.isObserved else { return await handler(self) }
+        if properties.movesClock, properties.isRecorded, !call.body.flag("dryRun") { world.revealNewJobs() }
+        let changesHandler = properties.effect == .setsForwarding && !webhooks.held.isEmpty
+        let waitsForWebhooks = properties.movesClock || changesHandler || call.parameters.has("atLeast")
+        if waitsForWebhooks { webhooks.held.waitingCalls += 1 }
+        defer { if waitsForWebhooks { webhooks.held.waitingCalls -= 1 } }
+        if waitsForWebhooks, !webhooks.held.isEmpty { webhooks.start(in: self) }
+        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
+        if changesHandler {
+            _ = await moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
+        }
         let input = begin(.control(call, properties))
         let handled = await handler(self)
         let response = hooks.finish(input, handled, in: turn)

@@ -51,22 +51,39 @@ struct DifferenceList: ParsableCommand {
 
         ## Quirks that fail the test
 
-        The mock accepts these requests, and the test fails afterwards. In a seed they only warn.
-
-        ### Harm
-
-        A spec of five fields only warns if `/prompt` has returned it at level 1.0, or `/ai/schedule` has written it.
+        No response shows this harm, so the mock accepts the request and the test fails afterwards. In a seed these
+        only warn, and so does a spec of five fields that `/prompt` has returned at [level](settings.md#api-levels) 1.0.
         [Feature 3](quotas.md#features) raises an account's execution quota.
 
         \(table { $0.treatment == .harms })
 
+        These only warn at level 1.0, whose documentation shows the requests:
+
+        \(table { $0.treatment == .harmsAboveFirstLevel })
+
+        ## Quirks that are reproduced in tests
+
+        A test's world, and any under `exec`, has the [setting](settings.md) `likeProduction`, and responds to these as
+        production does. `serve` follows the documentation instead, and so do the profile `documented` and level 1.0.
+
         ### Refused in production
 
-        The documentation of the SDK 1.0.0 shows these requests, so at [API level](settings.md#api-levels) 1.0 they only
-        warn. So does a date that is past on the world's clock, but not on the wall clock. On a frozen clock, a start at
-        the present instant counts as past.
+        Your code gets production's status and message, and the run's summary names the refusal. So does a spec of five
+        fields that production cannot read. A seed is not refused. If a world above level 1.0 accepts one of these
+        requests, the test fails afterwards.
+
+        A start at the world's present instant is past, and so is one in the minute before the real present. A date that
+        is past on the world's clock, but not on the real one, is accepted with a warning.
 
         \(table { $0.treatment == .refusedInProduction })
+
+        ### Traps
+
+        After `POST /jobs`, the account's next list lacks the new jobs, and the list after that has them. They are listed
+        at once if this or a later task has returned state 2, a request has found one by its ID, the clock has been moved
+        or has run for a second, or a fault has touched the POST. Their runs are not delayed, and this quirk never warns.
+
+        \(table { $0.treatment == .reproducedInTests })
 
         ## Quirks that are reproduced
 
@@ -179,7 +196,8 @@ extension Quirk.Treatment {
     fileprivate var summary: String {
         switch self {
         case .harms: "fails the test"
-        case .refusedInProduction: "fails the test, except at API level 1.0"
+        case .harmsAboveFirstLevel: "fails the test, except at API level 1.0"
+        case .refusedInProduction, .reproducedInTests: "reproduced in tests and under exec, except at API level 1.0"
         case .reproduced: "reproduced"
         case .contradicted, .unseen, .violatesDocument: "not reproduced"
         }

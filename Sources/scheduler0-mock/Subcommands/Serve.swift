@@ -55,6 +55,9 @@ struct Serve: ParsableCommand {
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
+    @Flag(help: "Reproduce production's refusals and races, as the test packages and exec do.")
+    var likeProduction = false
+
     @OptionGroup(title: "Log")
     var log: LogFlags
 
@@ -106,6 +109,10 @@ struct Serve: ParsableCommand {
 
     private func options(_ environment: Environment) throws(CommandFailure) -> ServerOptions {
         var options = ServerOptions(world: try world.options(environment), logger: try log.logger(environment))
+        if try environment.isSet(likeProduction, "like-production") {
+            options.world.likeProduction = true
+            options.world.markAsChosen(["likeProduction"])
+        }
         if let value = try environment.value(host, "host") { options.host = value.name }
         if let value = try environment.value(port, "port") { options.port = value.number }
         try network.apply(to: &options, environment)

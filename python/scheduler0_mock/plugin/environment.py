@@ -62,7 +62,8 @@ class Environment:
     def _apply_settings(self) -> None:
         """Gives the run's world the settings of a test without a marker."""
         with suppress(MockError):  # Each test reports settings that do not fit its seed.
-            self._world.call("PUT", "settings", {"apiLevel": default_api_level(self._server), **self._settings})
+            defaults = {"apiLevel": default_api_level(self._server), "likeProduction": True}
+            self._world.call("PUT", "settings", {**defaults, **self._settings})
             # Setting the clock of an unused world loads its seed again, now with these settings.
             if self._settings and self._world.call("GET", "clock")["mode"] == "frozen":
                 self._world.freeze(self._world.now)

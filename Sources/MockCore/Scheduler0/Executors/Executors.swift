@@ -28,14 +28,14 @@ enum Executors {
         for row in rows { noteRead(of: row.id, request.api) }
         let items = rows.map { $0.members(request.api).json }
         guard request.has(.emptyExecutorListIsShort) else {
-            return page.response(total: total, plural: "executors", items)
+            return page.response(total: total, plural: "executors", items).listing(rowsBy: rows.map(\.createdBy))
         }
         let all: JSONObject = [
             "total": .int(total), "offset": .int(page.offset), "limit": .int(page.limit), "executors": .array(items),
         ]
         let filled = all.filter { $0.value != 0 && $0.value != [] }
         if filled.count < all.count { request.api.markTriggered(.emptyExecutorListIsShort) }
-        return .success(.object(JSONObject(filled)))
+        return HTTPResponse.success(.object(JSONObject(filled))).listing(rowsBy: rows.map(\.createdBy))
     }
 
     private static func page(_ request: Request, total: Int64) throws -> ListPage {

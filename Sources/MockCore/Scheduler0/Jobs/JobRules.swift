@@ -168,9 +168,14 @@ struct JobRules {
         let clock = api.engine.clock
         let quirk = Quirk.pastDatesRefused
         let pointer = "\(sent.place)/\(name)"
+        // Only a client of the API has read a clock before its request.
+        let isOfClient = returnedDates != nil
+        let isPresent = date == clock.now || (clock.wall - .minutes(1)...clock.wall).contains(date)
+        if isOfClient, isPresent, api.options.respondsLikeProduction {
+            return try api.refuse(quirk, problem, at: pointer)
+        }
         guard date < clock.now else {
-            // Only a client of the API has read the clock before its request.
-            guard date == clock.now, returnedDates != nil else { return }
+            guard date == clock.now, isOfClient else { return }
             let cause = "\(name) is the present instant, which has passed when a request arrives"
             return api.warn(quirk, at: pointer, "\(cause), so the real server returns 400")
         }
@@ -181,7 +186,7 @@ struct JobRules {
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
             + "or sync_time=True in pytest."
         api.shared.hints.append("\(cause). \(advice)")
-        if api.markTriggered(quirk) { throw problem }
+        if !api.options.acceptsDatesOfWallClock, api.markTriggered(quirk) { throw problem }
         api.differences.note(quirk.name, .status(problem.status)) {
             Difference(
                 name: quirk.name, pointer: pointer,

@@ -17,10 +17,22 @@ enum Jobs {
         let page = try ListPage(request, plural: "jobs", columns: orderColumns, index: ListIndex.jobs(by:))
         let project = try projectFilter(request)
         if project != nil { try ListIndex.jobsOfProject.make(request) }
-        let condition = project == nil ? "" : "AND project_id = ?"
+        var condition = project == nil ? "" : "AND project_id = ?"
         let account = try request.accountID
-        let owners: [any StoredValue] = project.map { [account, $0] } ?? [account]
-        let total = try request.liveCount("jobs", parent: project)
+        var owners: [any StoredValue] = project.map { [account, $0] } ?? [account]
+        var total = try request.liveCount("jobs", parent: project)
+        if case let new = request.api.quirkState.unlistedJobs.take(account: account, request.api.engine.clock),
+            !new.isEmpty, request.has(.newJobsAreUnlisted)
+        {
+            let isNew = "jobs.id IN (SELECT value FROM json_each(?))"
+            owners.append(JSON.array(new.map(JSON.int)).text)
+            let missing = try request.db.count(
+                "SELECT COUNT(*) FROM jobs WHERE +account_id = ? AND date_deleted IS NULL \(condition) AND \(isNew)",
+                SQLArguments(owners))
+            if missing > 0 { request.api.markTriggered(.newJobsAreUnlisted) }
+            total -= missing
+            condition += " AND NOT \(isNew)"
+        }
         let found = try OtherJobs(request: request).page(
             of: .jobs, offset: page.offset, limit: page.limit, total: total
         ) { offset in
@@ -82,6 +94,11 @@ enum Jobs {
         var response = HTTPResponse.success(
             .string(requestID), status: 202, headers: [("Location", "/async-tasks/\(requestID)")])
         response.notes.createdJobs = output?.arrayValue?.compactMap { $0["id"]?.intValue } ?? []
+        if output != nil, request.has(.newJobsAreUnlisted) {
+            request.api.quirkState.unlistedJobs.add(
+                response.notes.createdJobs, task: try engine.lastID(of: "tasks", request.db), account: account,
+                engine.clock)
+        }
         return response
     }
 
@@ -260,6 +277,9 @@ enum Jobs {
         guard let found, found.dateDeleted == nil || request.api.isOnElseReport(quirk, when: condition, realBehaviour)
         else {
             throw Problem.jobUnknown
+        }
+        if request.isSubjectToFaults {
+            request.api.quirkState.unlistedJobs.reveal(upToJob: id, account: found.accountID)
         }
         return found
     }

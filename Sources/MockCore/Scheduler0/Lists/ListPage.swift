@@ -95,6 +95,15 @@ struct ListPage {
     }
 }
 
+extension HTTPResponse {
+    /// Notes whether a list has a row of the quickstart world, which a test may not expect.
+    func listing(rowsBy authors: [String]) -> HTTPResponse {
+        var response = self
+        response.notes.listsSampleRow = authors.contains("quickstart")
+        return response
+    }
+}
+
 extension Request {
     /// The total of one of the account's lists. Triggers maintain it, so no rows are counted here.
     func liveCount(_ table: String, parent: Int64? = nil) throws -> Int64 {

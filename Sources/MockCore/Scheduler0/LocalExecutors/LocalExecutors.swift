@@ -64,7 +64,10 @@ enum LocalExecutors {
             "SELECT COUNT(*) FROM jobs WHERE \(ofExecutor)", [executor, request.accountID])
         guard total > active.count else { return active }
         let api = request.api
-        if api.markTriggered(.pullListsInactiveJobs) { return try jobs("? IS NOT NULL") }
+        if api.quirks.contains(.pullListsInactiveJobs) {
+            api.report(.pullListsInactiveJobs, "the real server also lists inactive and ended jobs")
+            return try jobs("? IS NOT NULL")
+        }
         let inactive = try api.quirkState.reportedJobs.isEmpty ? [] : jobs("status <> 'active' AND ? IS NOT NULL")
         // Skipping inactive jobs does not help with these, because they are active on the real server.
         let reported = inactive.filter { api.quirkState.reportedJobs.contains($0.id) }

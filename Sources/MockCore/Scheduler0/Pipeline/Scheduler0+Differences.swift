@@ -21,7 +21,11 @@ extension Scheduler0 {
 
     /// Reports what the real server will do later, or what no profile reproduces, unless the quirk was disabled by name.
     func warn(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: String) {
-        let isReproduced = quirk.treatment == .reproduced && quirks.contains(quirk)
+        let isOn = quirks.contains(quirk) && !quirk.isWarningOnly
+        if isOn, quirk.treatment == .harms, differences.standing(of: quirk) == .grave {
+            return differences.note(quirk, as: .reproducedHarm, when: .taken, at: pointer) { realBehaviour }
+        }
+        let isReproduced = isOn && quirk.treatment == .reproduced
         differences.note(quirk, isReproduced: isReproduced, when: .taken, at: pointer) { realBehaviour }
     }
 
@@ -44,10 +48,15 @@ extension Scheduler0 {
         }
     }
 
-    /// Under the quirk, throws the real server's error. Otherwise it notes a difference and returns.
+    /// Under the quirk, throws the real server's error. So does a world with `likeProduction`, if the request would
+    /// otherwise fail the test. In any other case it notes a difference and returns.
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
         let status = problem.realServerError?.status ?? problem.status
         let message = "the real server returns \(status): \(problem.message)"
-        if isOnElseReport(quirk, when: .status(status), at: pointer, message) { throw problem }
+        let isGrave = options.respondsLikeProduction && expects(quirk) && differences.standing(of: quirk) == .grave
+        let active = isGrave ? [quirk] : quirks
+        if differences.isOnElseReport(quirk, of: active, when: .status(status), at: pointer, { message }) {
+            throw problem
+        }
     }
 }

@@ -19,7 +19,8 @@ enum Projects {
             WHERE account_id = ? AND date_deleted IS NULL \(page.clause)
             """, page.arguments(try request.accountID), StoredProject.init)
         return page.response(
-            total: try request.liveCount("projects"), plural: "projects", rows.map { $0.response(request.api) })
+            total: try request.liveCount("projects"), plural: "projects", rows.map { $0.response(request.api) }
+        ).listing(rowsBy: rows.map(\.createdBy))
     }
 
     private static func get(_ request: Request) throws -> HTTPResponse {

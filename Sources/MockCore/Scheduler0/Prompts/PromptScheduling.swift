@@ -15,7 +15,6 @@ enum PromptScheduling {
         switch try pipeline.run(body) {
         case .refused(let response): return response
         case .answered(let configurations, let classified):
-            request.api.quirkState.note(configurations)
             do {
                 var members = try create(configurations.map(\.json), destination, body, request)
                 if let classified { members = JSONObject([(key: "classification", value: classified.json)] + members) }
@@ -152,7 +151,7 @@ enum PromptScheduling {
         }
         // The usual advice is about a spec and dates, which this caller did not write, so it gets other advice.
         let advice =
-            "Use POST /ai/prompt, and create the job yourself with six fields and a startDate that matches them."
+            "Use POST /ai/prompt, and create the job yourself, with `0 ` before its spec and a startDate that matches it."
         return try request.api.differences.advising(advice) {
             let values = try JobRules(api: request.api, account: request.accountID, request.db).check(new: body)
             return try Jobs.insert(values, account: request.accountID, api: request.api, db: request.db)

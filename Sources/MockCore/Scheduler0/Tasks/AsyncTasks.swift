@@ -24,6 +24,7 @@ enum AsyncTasks {
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
             request.api.markTriggered(.taskEventsFirst)
+            if state == .success { reveal(task, request) }
             return HTTPResponse.success(task.event(state))
         }
         if task.state.hasEnded,
@@ -32,9 +33,14 @@ enum AsyncTasks {
             (task.state, task.output) = (.inProgress, "")
             return HTTPResponse.success(task.json)
         }
+        if task.state == .success { reveal(task, request) }
         let response = HTTPResponse.success(task.json)
         return task.state.hasEnded
             ? response : HandlerResult.wait(Wait(bound: try bound(task, request), meanwhile: response))
+    }
+
+    private static func reveal(_ task: StoredTask, _ request: Request) {
+        request.api.quirkState.unlistedJobs.reveal(upToTask: task.id, account: task.accountID)
     }
 
     /// A GET waits up to 30 s for a task that progresses by itself. If only the test can move the task (a manual pace,

@@ -154,7 +154,9 @@ struct Planner {
         if let start = job.startDate, start >= now { return true }
         guard isNew else { return (try? schedules.find(job: job.id))?.runAt == job.startDate ?? job.dateCreated }
         // A past start that only the documentation allows has the documented meaning.
-        return job.startDate == nil || api.quirks.contains(.pastDatesRefused) || !api.expects(.pastDatesRefused)
+        if job.startDate == nil { return true }
+        if api.options.acceptsDatesOfWallClock { return false }
+        return api.quirks.contains(.pastDatesRefused) || !api.expects(.pastDatesRefused)
     }
 
     private func documentedRun(of job: StoredJob) -> Instant? {

@@ -1,0 +1,179 @@
+"""A test gets production's result. `LikeProductionTests` has the rules, and this file the ways to them."""
+
+import sys
+from datetime import datetime, timedelta, timezone
+
+import pytest
+from support.raw_world import RawWorld
+
+from scheduler0_mock import Server
+
+pytestmark = pytest.mark.usefixtures("no_options")
+EXEC = ["scheduler0-mock", "exec", "--"]
+START = """
+import time
+from datetime import datetime, timezone
+import pytest, requests
+from scheduler0.types import JobDeleteRequestBody, JobRequestBody
+
+def create(world, **changes):
+    fields = dict(project_id=123, executor_id=456, timezone="UTC", created_by="me", spec="0 0 9 * * *")
+    return world.client().create_job(JobRequestBody(**{**fields, "start_date": "2099-01-01T09:00:00Z", **changes}))
+
+def listed(world):
+    return len(world.client().list_jobs()["data"]["jobs"])
+"""
+CORRECT = START + """
+@pytest.mark.parametrize("changes", [
+    {"start_date": "2025-01-01T09:00:00Z"}, {"retry_max": 5}, {"executor_id": None},
+    lambda: {"start_date": datetime.now(timezone.utc).isoformat()},
+])
+def test_a_refusal(scheduler0_mock, changes):
+    with pytest.raises(requests.HTTPError, match="400"):
+        create(scheduler0_mock, **changes() if callable(changes) else changes)
+
+def test_in_a_shared_world(scheduler0_mock_server):
+    test_a_refusal(scheduler0_mock_server.world("shared"), {"retry_max": 5})
+
+def test_polling_the_list(scheduler0_mock):
+    create(scheduler0_mock)
+    assert (len(scheduler0_mock.jobs()), listed(scheduler0_mock), listed(scheduler0_mock)) == (1, 0, 1)
+
+def test_any_advance_ends_the_task(scheduler0_mock):
+    create(scheduler0_mock, start_date=None)
+    scheduler0_mock.deliver_to(lambda webhook: None)
+    scheduler0_mock.advance(seconds=0)
+    assert listed(scheduler0_mock) == 1
+
+def test_a_deleted_job(scheduler0_mock):
+    create(scheduler0_mock)
+    scheduler0_mock.client().delete_job("1", JobDeleteRequestBody(deleted_by="me"))
+    assert scheduler0_mock.client().get_job("1")["data"]["deletedBy"] == "me"
+
+@pytest.mark.scheduler0_mock(quirks={"retry-max-three": False}, strict=True)
+def test_a_quirk_that_is_switched_off(scheduler0_mock):
+    create(scheduler0_mock, retry_max=5)
+
+@pytest.mark.scheduler0_mock(strict=False)
+def test_an_option_of_the_verdict_changes_no_response(scheduler0_mock):
+    test_a_refusal(scheduler0_mock, {"retry_max": 5})
+
+@pytest.mark.scheduler0_mock(strict=True, accept_difference="retry-max-three")
+def test_an_accepted_refusal_in_strict_mode(scheduler0_mock):
+    test_a_refusal(scheduler0_mock, {"retry_max": 5})
+"""
+
+
+@pytest.mark.parametrize("prefix", [[], EXEC], ids=["alone", "under exec"])
+def test_code_that_handles_production_passes_and_the_summary_names_each_refusal_once(pytester, prefix):
+    pytester.makepyfile(CORRECT)
+    result = pytester.run(*prefix, sys.executable, "-m", "pytest", "-q")
+    output = result.stdout.str() + result.stderr.str()
+    assert result.ret == 0 and "differences from the real server" not in output, output
+    for name in ["past-dates-refused", "executor-required", "first-run-at-once"]:
+        assert output.count(f"  {name} (") == 1
+    assert "new-jobs-are-unlisted" not in output and "deleted-jobs-readable" not in output
+
+
+def test_a_refusal_fails_strict_mode(pytester):
+    pytester.makepyfile(CORRECT)
+    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-k", "test_a_refusal")
+    result.assert_outcomes(failed=4)
+
+
+def test_serve_responds_as_the_documentation_says():
+    with Server() as server:
+        world = RawWorld(server.url)
+        world.job("0 0 9 * * *", retryMax=5, startDate="2020-01-01T09:00:00Z")
+        assert world.api("GET", "jobs")["total"] == 1
+
+
+def test_five_fields_fail_under_the_servers_profile_although_no_response_differs(cli):
+    job = '[{"projectId":123,"executorId":456,"timezone":"UTC","createdBy":"me","spec":"0 9 * * *"}]'
+    login = "-H X-API-Key:api-key -H X-Secret-Key:api-secret -H X-Account-ID:123"
+    script = f"curl -si {login} -d '{job}' $SCHEDULER0_BASE_URL/api/v1/jobs"
+    result = cli("exec", "--profile=server", "--", "sh", "-c", script)
+    assert result.returncode == 1 and "cron-seconds-first (1)" in result.stderr
+    assert "X-Mock-Differs" not in result.stdout and "from the real server" not in result.stderr
+
+
+def test_a_recording_of_a_missed_job_replays(pytester, cli):
+    pytester.makepyfile(START + """
+def test_it(scheduler0_mock):
+    with pytest.raises(requests.HTTPError):
+        create(scheduler0_mock, start_date=datetime.now(timezone.utc).isoformat())
+    scheduler0_mock.deliver_to(lambda webhook: None)
+    create(scheduler0_mock, start_date=None)
+    scheduler0_mock.advance(seconds=0)
+    create(scheduler0_mock)
+    assert listed(scheduler0_mock) == 2
+""")
+    result = pytester.runpytest_subprocess("--scheduler0-mock-save=saved")
+    result.stdout.fnmatch_lines(["the mock did as production does:", "  new-jobs-are-unlisted: *"], consecutive=True)
+    (file,) = (pytester.path / "saved").iterdir()
+    assert "every response matches" in cli("replay", file).stdout
+
+
+def test_a_handler_waits_for_the_test(pytester):
+    pytester.makepyfile(START + """
+def test_it(scheduler0_mock):
+    first, second = [], []
+    scheduler0_mock.deliver_to(first.append)
+    for _ in range(3):
+        create(scheduler0_mock, start_date=None)
+    scheduler0_mock.fault("new-field", times=1), listed(scheduler0_mock), time.sleep(0.02)
+    assert first == []
+    scheduler0_mock.deliver_to(second.append)
+    assert ([each["job"]["id"] for each in first], second) == ([1, 2, 3], [])
+""")
+    pytester.runpytest_subprocess().assert_outcomes(passed=1)
+
+
+@pytest.fixture
+def world(scheduler0_mock):
+    scheduler0_mock.settings(profile="realistic")
+    return scheduler0_mock
+
+
+def report(world, query=""):
+    return world.call("GET", f"test/summary{query}")["text"].splitlines()
+
+
+def test_a_report_begins_with_a_failed_webhook_and_shows_its_body(world):
+    world.call("PUT", "test", {"options": {"acceptDifferences": ["webhook-failed"]}})
+    world.deliver_to(lambda body: body["data"])
+    RawWorld(world.url).job("0 0 9 * * *", data='{"password": "hush-hush", "pad": "%s"}' % ("x" * 2000))
+    world.advance(days=1)
+    lines = report(world)
+    assert lines[0] == "webhooks that failed:" and lines[3].startswith('  the first was sent: {"job":{"id":1,')
+    assert len(lines[3]) < 600 and "hush" not in lines[3]
+
+
+@pytest.mark.parametrize("reads, is_explained", [(1, True), (2, True), (3, False)])
+def test_a_report_explains_a_task_that_was_last_read_without_output_and_only_names_other_quirks(
+    world, reads, is_explained
+):
+    raw = RawWorld(world.url)
+    task = raw.job("0 0 9 * * *")
+    for _ in range(reads):
+        raw.api("GET", f"async-tasks/{task}")
+    raw.api("GET", "features")
+    lines = report(world)
+    assert lines[1].startswith("  task-events-first: ") == is_explained
+    assert lines[-1].startswith("other quirks, ") and "first-run-at-once" in lines[-1] and len(lines) <= 12
+
+
+def test_a_report_says_how_to_begin_without_the_sample_data(world):
+    assert "sample data" not in str(report(world))
+    assert RawWorld(world.url).api("GET", "projects")["total"] == 1
+    assert '{"projects": [], "executors": []}' in "".join(report(world))
+    world.load({"projects": [], "executors": []})
+    assert world.client().list_projects()["data"]["total"] == 0
+
+
+@pytest.mark.parametrize("days, is_advised", [(-20, False), (0.5, True), (90, True)])
+def test_a_report_advises_the_worlds_time_only_after_a_date_since_yesterday(world, days, is_advised):
+    now = datetime.now(timezone.utc)
+    RawWorld(world.url).job("0 0 9 * * *", startDate=(now + timedelta(days=days)).isoformat())
+    lines = report(world, f"?applicationTime={now:%FT%TZ}&clockAdvice=sync_time")
+    assert ("sync_time" in str(lines)) == is_advised

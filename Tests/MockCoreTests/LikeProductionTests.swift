@@ -1,0 +1,132 @@
+import CivilTime
+import Testing
+import WireJSON
+
+@testable import MockCore
+
+/// The setting `likeProduction`, which the test packages and `exec` choose.
+@Suite struct LikeProductionTests {
+    private static let job: JSONObject = [
+        "projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "0 0 9 * * *",
+        "startDate": "2026-01-01T09:00:00Z",
+    ]
+
+    private func world(_ change: (inout WorldOptions) -> Void = { _ in }) throws -> TestWorld {
+        try TestWorld {
+            ($0.profile, $0.assumesLevel, $0.deliveries, $0.likeProduction) = (.realistic, true, .simulated, true)
+            change(&$0)
+        }
+    }
+
+    @discardableResult
+    private func post(_ changes: JSONObject = [:], to test: TestWorld) -> HTTPResponse {
+        var job = Self.job
+        for (name, value) in changes { job[name] = value }
+        return test.call("POST", "/jobs", [.object(job)])
+    }
+
+    private func standings(_ test: TestWorld, of quirk: Quirk) -> [Difference.Standing] {
+        test.world.shared.differences.takeNews().map(\.difference).filter { $0.name == quirk.name }.map(\.standing)
+    }
+
+    @Test(arguments: Quirk.allCases.filter { [.refusedInProduction, .reproducedInTests].contains($0.treatment) })
+    func onlyATestAboveTheFirstLevelGetsProductionsResult(_ quirk: Quirk) throws {
+        func outcome(_ change: (inout WorldOptions) -> Void) throws -> String {
+            try world {
+                // The scenarios read each task once.
+                $0.quirks = ["task-events-first": false]
+                change(&$0)
+            }.meet(quirk)
+        }
+        let documented = try outcome { $0.likeProduction = nil }
+        let real = try outcome { ($0.likeProduction, $0.quirks[quirk.name]) = (nil, true) }
+        #expect(try outcome { _ in } == real && real != documented)
+        #expect(try outcome { $0.quirks[quirk.name] = false } == documented)
+        #expect(try outcome { $0.apiLevel = .v1_0 } == documented)
+        #expect(try outcome { $0.profile = .documented } != real)
+    }
+
+    /// The world is at the start of 2026, and the real clock is a year later.
+    @Test(
+        arguments: [
+            (["startDate": "2025-12-31T00:00:00Z"], .pastDatesRefused, 400, .announced),
+            (["startDate": "2026-01-01T00:00:00Z"], .pastDatesRefused, 400, .announced),
+            (["startDate": "2027-01-01T00:00:00Z"], .pastDatesRefused, 400, .announced),
+            (["startDate": "2026-12-31T23:59:01Z"], .pastDatesRefused, 400, .announced),
+            (["startDate": "2026-12-31T23:58:00Z"], .pastDatesRefused, 202, nil),
+            (["startDate": "2027-01-01T00:00:05Z"], .pastDatesRefused, 202, nil),
+            (["retryMax": 5], .retryMaxThree, 400, .announced),
+            (["spec": "0 9 * * MON"], .cronSecondsFirst, 400, .announced),
+            (["spec": "0 9 * * *"], .cronSecondsFirst, 202, .grave),
+            (["startDate": .null], .firstRunAtOnce, 202, .announced),
+        ] as [(JSONObject, Quirk, Int, Difference.Standing?)])
+    func aNewJob(changes: JSONObject, quirk: Quirk, status: Int, standing: Difference.Standing?) throws {
+        let test = try world()
+        test.wall = try #require(Instant(rfc3339: "2027-01-01T00:00:00Z"))
+        #expect(post(changes, to: test).status == status)
+        #expect(standings(test, of: quirk) == [standing].compactMap(\.self))
+    }
+
+    @Test func aDateThatIsPastOnlyForTheWorldWarnsAndCountsAsStarted() throws {
+        let test = try world()
+        try test.advance(by: "P10D")
+        #expect(post(["startDate": "2026-01-05T09:00:00Z"], to: test).status == 202)
+        #expect(standings(test, of: .pastDatesRefused) == [.usual])
+        #expect(test.explain(1, count: 1)["next"] == ["2026-01-11T09:00:00Z"])
+    }
+
+    @Test func aSeedIsNotRefused() throws {
+        let job: JSON = ["spec": "0 9 * * MON", "retryMax": 9, "startDate": "2020-01-01T00:00:00Z"]
+        let test = try world { $0.seed = .document(["jobs": [job]], name: "seed") }
+        #expect(test.call("GET", "/jobs").data["total"] == 1)
+    }
+
+    @Test func theFiveFieldsOfAScheduledPromptFailTheTest() throws {
+        let test = try world()
+        let body: JSON = ["prompt": "Please send the report every Monday at 9am.", "createdBy": "me"]
+        #expect(test.call("POST", "/ai/schedule", body).status == 201)
+        #expect(standings(test, of: .cronSecondsFirst) == [.grave])
+        #expect(test.warning("cron-seconds-first")?["instead"]?.stringValue?.contains("`0 ` before") == true)
+    }
+
+    @Test(arguments: [
+        ("post", 0), ("post post", 0), ("post list", 1), ("post list post", 1), ("post read", 0), ("post read read", 1),
+        ("post post read read", 2), ("post read read post", 1), ("post move", 1), ("post find", 1),
+        ("fault post", 1), ("post other-account", 0), ("post control", 1), ("post snapshot list restore", 0),
+        ("tick post", 0), ("tick post second", 1), ("post delete-project", 0),
+    ])
+    func theNextListLacksANewJob(steps: String, listed: Int) throws {
+        let test = try world()
+        var task = ""
+        for step in steps.split(separator: " ") {
+            switch step {
+            case "post": task = post(to: test).data.stringValue ?? ""
+            case "list": test.call("GET", "/jobs")
+            case "read": test.call("GET", "/async-tasks/\(task)")
+            case "move": try test.advance(by: "PT0.5S")
+            case "find": test.call("GET", "/jobs/1")
+            case "fault": _ = test.control("PUT", "faults/slow", ["times": 1])
+            case "other-account": test.call("GET", "/jobs", as: TestWorld.theOperator + [("X-Account-ID", "456")])
+            case "control": _ = test.control("POST", "jobs", ["spec": "0 0 9 * * *"])
+            case "snapshot": _ = test.control("PUT", "snapshots/a")
+            case "restore": _ = test.control("POST", "snapshots/a/restore")
+            case "tick": _ = test.control("PUT", "clock", ["mode": "ticking"])
+            case "second": test.wall = test.wall + .seconds(1)
+            default: test.call("DELETE", "/projects/123", ["deletedBy": "me"])
+            }
+        }
+        let all = test.control("GET", "jobs").json["total"]
+        let page = test.call("GET", "/jobs").data
+        #expect(page["jobs"]?.arrayValue?.count == listed && page["total"]?.intValue == Int64(listed))
+        #expect(test.call("GET", "/jobs").data["total"] == all)
+        #expect(standings(test, of: .newJobsAreUnlisted) == [])
+    }
+
+    @Test func aStateFromServeLeavesTheSettingOn() throws {
+        let state = try world { $0.likeProduction = nil }.control("GET", "state").json
+        let test = try world { $0.likeProduction = nil }
+        _ = test.control("PUT", "settings", ["likeProduction": true])
+        #expect(test.control("PUT", "state", state).status == 204)
+        #expect(post(["retryMax": 5], to: test).status == 400)
+    }
+}
