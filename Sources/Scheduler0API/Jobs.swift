@@ -120,7 +120,8 @@ public struct JobCreate: Codable, Hashable, Sendable {
     }
 }
 
-/// A change to a job. A field that is nil, an empty string or an ID of 0 keeps its stored value.
+/// A change to a job. A field that is nil, an empty string or an ID of 0 keeps its stored value. The hosted service
+/// probably erases it instead, so send the stored `spec`, `data`, `retryMax`, `status` and future dates again.
 public struct JobUpdate: Codable, Hashable, Sendable {
     /// The server records this name as the author of the change.
     public var modifiedBy: String

@@ -11,18 +11,18 @@ import WireJSON
         cron-seconds-first endless-cron-search finished-jobs-crash-server reports-crash-server
         running-jobs-are-requeued
         """,
-        .harmsAboveFirstLevel: "cleanup-retires-jobs",
+        .harmsAboveFirstLevel: "cleanup-retires-jobs update-replaces-job",
         .reproducedInTests: "deleted-jobs-readable new-jobs-are-unlisted pull-lists-inactive-jobs",
         .refusedInProduction: """
         account-header-everywhere executor-required job-creator-required past-dates-refused
         retry-max-three scopes-required spec-immutable update-needs-project
         """,
         .contradicted: """
-        hourly-analytics no-leases patch-needs-trigger platform-models-cost prompts-cost-no-token
+        backups-belong-to-system hourly-analytics no-leases patch-needs-trigger platform-models-cost prompts-cost-no-token
         settings-without-model snake-case-settings-only
         """,
         .unseen: """
-        backups-belong-to-system empty-page-is-null executions-never-renewed followers-answer-twice
+        empty-page-is-null executions-never-renewed followers-answer-twice
         months-of-thirty-days prompt-sizes-last restore-keeps-clock unusual-clock-changes
         """,
         .violatesDocument: """
@@ -47,7 +47,8 @@ import WireJSON
         tasks-echo-jobs test-invoke-retries test-jobs-are-bare ties-by-ascending-id trailing-text-ignored
         unknown-accounts-unchecked unknown-credential-is-bad-request unknown-executor-delete-is-bad-request
         unknown-executor-is-zero unknown-features-removed unknown-nodes-removed update-checks-admin-scope
-        update-skips-zero-values update-stores-read-only-fields zero-dates zero-is-a-value zulu-dates-are-local
+        update-skips-zero-values update-stores-read-only-fields zero-dates zero-is-a-value zero-limit-refused
+        zulu-dates-are-local
         """,
     ]
 

@@ -353,6 +353,9 @@ extension TestWorld {
             let query = quirk == .platformIsBedrock ? "provider=bedrock" : "search=9AM"
             return call("GET", "/ai/prompt-requests?\(query)").data["total"]?.text ?? ""
         case .newJobsAreUnlisted: return accepts([:]) + (call("GET", "/jobs").data["total"]?.text ?? "")
+        case .updateReplacesJob:
+            return status("PUT", "/jobs/\(soundJob())", ["projectId": 123, "modifiedBy": "t", "status": "inactive"])
+        case .zeroLimitRefused: return status("GET", "/executions?limit=0")
         case .noAllowHeader: return "\(call("PATCH", "/jobs").headers.contains { $0.name == "Allow" })"
         }
     }

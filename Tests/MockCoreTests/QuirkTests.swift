@@ -38,7 +38,8 @@ import WireJSON
         let job = test.soundJob(["projectId": project["id"] ?? 0])
         _ = test.call("GET", "/jobs")
         try test.advance(by: "P7D")
-        _ = test.call("PUT", "/jobs/\(job)", ["projectId": project["id"] ?? 0, "modifiedBy": "t", "data": "new"])
+        let update: JSON = ["projectId": project["id"] ?? 0, "modifiedBy": "t", "spec": "0 0 9 * * *", "data": "new"]
+        _ = test.call("PUT", "/jobs/\(job)", update)
         _ = test.call("GET", "/executions?limit=100&orderBy=dateCreated&orderDirection=ASC")
         _ = test.call("DELETE", "/jobs/\(job)", ["deletedBy": "t"])
         _ = test.call("GET", "/jobs/999")

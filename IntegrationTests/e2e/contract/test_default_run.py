@@ -82,11 +82,21 @@ def test_a_default_run_leaves_everything_as_it_was(cluster, command, login, vote
     assert ("POST /jobs" in result.writes) or not has_jobs
 
 
+@pytest.mark.parametrize("voters", [SINGLE, SEVERAL])
+def test_no_jobs_gives_a_verdict_on_the_rest_and_names_what_it_left_out(cluster, voters):
+    options = ["--only", "paging,jobs,runs,schedule", "--no-jobs"]
+    result = cluster("contract", "operator", *options, voters=voters)
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert re.search(r"^GREEN: .*left out by --no-jobs: .*jobs, paging, runs", result.stdout, re.MULTILINE)
+    assert not {"POST /jobs", "POST /ai/schedule"} & set(result.writes)
+    assert "contradicts --run-jobs" in cluster("contract", "operator", *options, "--run-jobs").stderr
+
+
 def test_a_run_without_jobs_shows_what_it_checked_and_no_report_passes(cluster, tmp_path):
     reports = [f"--report={kind}={tmp_path / kind}" for kind in ("json", "junit", "html")]
     result = cluster("contract", "operator", "--only", "paging,jobs,unknown-fields", *reports)
     assert result.returncode == 2
-    assert re.search(r"^INCOMPLETE: .*no job was created .*--test-cluster", result.stdout, re.MULTILINE)
+    assert re.search(r"^INCOMPLETE: .*no job was created .*--no-jobs.*--test-cluster", result.stdout, re.MULTILINE)
     report = json.loads((tmp_path / "json").read_text())
     passed = {check["name"] for check in report["checks"] if check["outcome"] == "passed"}
     assert {"the pages of /projects have each row once", "createExecutor ignores an unknown field"} <= passed

@@ -70,13 +70,15 @@ def test_the_readmes_first_test_is_the_one_that_the_tests_of_its_package_run(lan
     assert blocks("README.md", language) == blocks("docs/go-and-node.md", language)[:1]
 
 
-def test_the_readmes_check_of_a_server_finds_no_breach_and_names_the_option_for_a_single_node():
-    (sample,) = [block for block in blocks("README.md", "sh") if " contract " in block]
+@pytest.mark.parametrize("option, quirks", [("--no-jobs", []), ("--test-cluster", ["update-replaces-job"])])
+def test_the_readmes_checks_of_a_server_are_green(option, quirks):
+    (sample,) = [block for block in blocks("README.md", "sh") if " contract " in block and option in block]
     login = {"SCHEDULER0_USERNAME": "username", "SCHEDULER0_PASSWORD": "password", "ACCOUNT": "123"}
-    with Server(api_level=None, profile="server", no_admin=True) as server:
+    with Server(api_level=None, profile="server", quirk=quirks, no_admin=True) as server:
         environment = {**os.environ, **login, "STAGING": server.url}
         done = subprocess.run(["sh", "-c", sample], env=environment, capture_output=True, text=True, timeout=300)
-    assert done.returncode == 2 and re.search("INCOMPLETE: .*--test-cluster", done.stdout), done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert ("left out by --no-jobs" in done.stdout) == (option == "--no-jobs")
 
 
 def test_the_python_guides_sample_of_a_prompt_passes(pytester):

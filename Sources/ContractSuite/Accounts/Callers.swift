@@ -81,6 +81,8 @@ enum SkipReason {
     static let unknownWrite =
         "sends a write that the suite does not know: needs --may-harm, the operator's login and no --account-id"
 
+    static let jobsLeftOut = "needs a job, which --no-jobs leaves out"
+
     static func needsTestCluster(_ cost: Reach.Cost) -> String {
         let harm =
             switch cost {

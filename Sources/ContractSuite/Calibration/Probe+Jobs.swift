@@ -90,7 +90,7 @@ extension Probe {
     static let jobUpdates: [Probe] = [
         Probe("spec-immutable") { server in
             let path = "/jobs/\(try await server.job())"
-            let response = try await server.update(path, ["projectId": server.projectID(), "spec": "0 0 0 2 1 *"])
+            let response = try await server.updateJob(path, ["spec": "0 0 0 2 1 *"])
             let spec = try await server.read(path).field("spec")
             return Result(
                 present: response.matches(.error(400, "spec")), absent: response.matches(200) && spec == "0 0 0 2 1 *",
@@ -105,8 +105,8 @@ extension Probe {
             ]),
         Probe("update-needs-project") { server in
             let path = "/jobs/\(try await server.job())"
-            try await server.update(path, ["projectId": server.projectID(), "data": "first"]).required(200)
-            return try await server.update(path, ["data": "second"])
+            try await server.updateJob(path, ["data": "first"]).required(200)
+            return try await server.updateJob(path, ["projectId": .null, "data": "second"])
                 .decides("PUT of a job without projectId", present: .error(404, "project"), absent: 200)
         }
         .explains(
@@ -115,6 +115,25 @@ extension Probe {
                 .init("jobs: an update needs no projectId", .wrongStatus(404))
 
             ]),
+        Probe("update-replaces-job") { server in
+            let path = "/jobs/\(try await server.job())"
+            return try await server.updateJob(path, ["spec": .null, "startDate": .null])
+                .decides(
+                    "PUT of a job with only its status", present: .error(400, "either spec or startdate"), absent: 200)
+        }
+        .explains(
+            row: 141, "an update replaces a job, and needs a spec or a future startDate",
+            [
+                .init("jobs: an update changes only the fields that it names", .wrongStatus(400), body: "either spec"),
+                .init("jobs: an update keeps the dates of a job outside UTC", .wrongStatus(400), body: "either spec"),
+                .init("jobs: a change to a job with an end in the past is accepted", .wrongStatus(400), body: "past"),
+            ]
+                + ["data", "retryMax", "startDate", "endDate", "status"].flatMap { field -> [KnownDeviation.Sign] in
+                    [
+                        .init("jobs: an update without \(field) keeps it", .value(field)),
+                        .init("jobs: null and empty values change nothing in an update", .value(field)),
+                    ]
+                }),
         Probe("deleted-jobs-readable") { server in
             let response = try await server.send("GET", "/jobs/\(server.deletedJob())")
             return Result(
@@ -129,7 +148,7 @@ extension Probe {
             ]),
         Probe("deleted-jobs-come-back") { server in
             let path = "/jobs/\(try await server.deletedJob())"
-            let response = try await server.update(path, ["projectId": server.projectID(), "status": "inactive"])
+            let response = try await server.updateJob(path, [:])
             let read = try await server.send("GET", path)
             let isBack = read.matches(200) && read.data["deletedBy"]?.stringValue?.isEmpty != false
             return Result(

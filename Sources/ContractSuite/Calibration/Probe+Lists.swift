@@ -31,6 +31,10 @@ extension Probe {
         .explains(
             row: 29, "lists cannot be ordered by modified_by",
             [.init("paging: * is ordered by modified_by, both ways", .status(200, found: nil))]),
+        Probe("zero-limit-refused") { server in
+            try await server.send("GET", "/executions?limit=0&offset=0")
+                .decides("GET /executions?limit=0", present: .error(400, "limit"), absent: 200)
+        },
         Probe("executor-list-errors-are-server-errors") { server in
             _ = try await server.executor()
             return try await server.send("GET", "/executors?orderBy=nonsense").decides(

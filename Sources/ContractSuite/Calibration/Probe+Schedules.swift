@@ -31,7 +31,7 @@ extension Probe {
         Probe("planned-run-stays") { server in
             let (job, first) = try await server.plannedJob(start: Prober.start)
             let start: JSON = "2098-01-01T00:00:00Z"
-            try await server.update("/jobs/\(job)", ["projectId": server.projectID(), "startDate": start]).required(200)
+            try await server.updateJob("/jobs/\(job)", ["status": "active", "startDate": start]).required(200)
             let isStored = try await server.read("/jobs/\(job)").field("startDate").instant == start.instant
             let runs = try await server.plannedRuns(of: job) { $0 != [first] }
             return Result(

@@ -37,9 +37,12 @@ extension Probe {
                 .init("projects: updateProject stores modifiedBy", .unset("modifiedBy")),
             ]),
         Probe("update-skips-zero-values") { server in
-            let job = try await server.job(["retryMax": 2])
-            let retries = try await server.updatedJob(job, ["retryMax": 0])["retryMax"] ?? 0
-            return Result(present: retries == 2, absent: retries == 0, "after a PUT of 0, retryMax is \(retries.text)")
+            // A server with `update-replaces-job` stores a retryMax of 0 with or without this quirk.
+            let job = try await server.updatedJob(server.job(["retryMax": 2]), ["retryMax": 0, "timezoneOffset": 60])
+            let (retries, offset) = (job["retryMax"] ?? 0, job["timezoneOffset"] ?? 0)
+            return Result(
+                present: [0, 2].contains(retries) && offset == 0, absent: retries == 0 && offset == 60,
+                "after a PUT of 0 and 60, retryMax is \(retries.text) and timezoneOffset is \(offset.text)")
         },
         Probe("update-stores-read-only-fields") { server in
             let sent: JSON = "2020-01-01T00:00:00Z"
@@ -72,9 +75,7 @@ extension Probe {
 
 extension Prober {
     fileprivate func updatedJob(_ id: Int64, _ changes: JSONObject) async throws -> JSON {
-        var body = changes
-        body["projectId"] = try await projectID()
-        try await update("/jobs/\(id)", body).required(200)
+        try await updateJob("/jobs/\(id)", changes).required(200)
         return try await read("/jobs/\(id)")
     }
 }

@@ -51,6 +51,13 @@ final class Prober {
         return try await send("PUT", path, .object(fields))
     }
 
+    /// Updates a variant of the valid job, and sends that job's other fields again. A null leaves the field out.
+    func updateJob(_ path: String, _ changes: JSONObject) async throws -> RawResponse {
+        var body = JSONObject(try await jobBody().filter { JobCreate.keptFields.contains($0.key) })
+        for (key, value) in changes { body[key] = value.isNull ? .none : .some(value) }
+        return try await update(path, body)
+    }
+
     func delete(_ path: String) async throws -> RawResponse { try await send("DELETE", path, ["deletedBy": author]) }
 
     // MARK: - Rows

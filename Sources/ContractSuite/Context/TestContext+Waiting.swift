@@ -71,14 +71,14 @@ extension TestContext {
     }
 
     /// The runs in one state as the totals and the log count them, once the two agree or can lag no longer.
-    func totalAndLog(of state: ExecutionState, limit: Int64 = 1) async throws -> (total: Int64, logged: Int64) {
+    func totalAndLog(of state: ExecutionState) async throws -> (total: Int64, logged: Int64) {
         var earlier = Int64.min
         return try await counter {
             let totals = try await client.getExecutionTotals()
             let total = state == .success ? totals.success : state == .failed ? totals.failed : totals.scheduled
             try expect(total >= earlier, "a total that never falls", found: "\(total) after \(earlier)")
             earlier = total
-            return try await (total: total, logged: client.listExecutions(.init(limit: limit, state: state)).total)
+            return try await (total: total, logged: client.listExecutions(.init(limit: 1, state: state)).total)
         } until: {
             $0.total == $0.logged
         }

@@ -77,9 +77,11 @@ package struct Suite: Sendable {
             if report.outage == nil { report.noteWhatIsGone() }
             report.verdictRemarks = aftermath + report.verdictRemarks
             guard !report.isInterrupted else { return }
-            report.incompleteness = JobGap(report: report, routes: routes, permissions: permissions)
-                .description(for: scenarios)
-            if report.incompleteness == nil, let reason = RunScenario.whyUnchecked(in: report) {
+            let gap = JobGap(report: report, routes: routes, permissions: permissions)
+            report.incompleteness = gap.description(for: scenarios)
+            if let leftOut = gap.leftOut {
+                report.verdictRemarks.append(leftOut)
+            } else if report.incompleteness == nil, let reason = RunScenario.whyUnchecked(in: report) {
                 report.verdictRemarks.append("not checked: whether jobs run (\(reason))")
             }
         }
@@ -119,7 +121,9 @@ package struct Suite: Sendable {
             session.skip(scenarios, because: "the run ended early")
             return false
         }
-        if isAdmin, scenarios.contains(where: Scenarios.createsJobs) { try await QuietWait.run(as: client, session) }
+        if isAdmin, !options.leavesJobsOut, scenarios.contains(where: Scenarios.createsJobs) {
+            try await QuietWait.run(as: client, session)
+        }
         let setup = AccountSetup(target: target, recorder: session.recorder, options: options)
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else {
             session.skip(scenarios, because: "the setup failed")

@@ -30,6 +30,8 @@ package struct SuiteOptions: Sendable {
     package var profile = Profile.documented
     /// Whether to expect the quirks that a server has on, if it is proven to be the mock.
     package var takesMocksQuirks = false
+    /// Whether the user has asked for a verdict without jobs.
+    package var leavesJobsOut = false
     /// Whether the run may spend executions in the user's account.
     package var runsJobs = false
     /// Whether the cluster is for testing, and nobody needs it meanwhile. ``Permissions`` says what that allows.

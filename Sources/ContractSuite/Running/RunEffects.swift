@@ -79,7 +79,7 @@ struct RunEffects {
             // Runs go on between the reads, the log may be behind, and the real server charges for retries.
             let minimum = Int64(try await RunLog(of: timeline).runCount * 3 / 4)
             let spent = try await quota.change { $0 >= minimum }
-            func explains(_ log: RunLog) -> Bool { spent <= log.attemptCount * 5 / 4 }
+            func explains(_ log: RunLog) -> Bool { timeline.followsAbandonedJobs || spent <= log.attemptCount * 5 / 4 }
             let log = try await test.pollLog({ try await RunLog(of: timeline) }, isEmpty: \.isEmpty, until: explains)
             try test.expect(
                 spent >= minimum && explains(log), "one execution for each run",

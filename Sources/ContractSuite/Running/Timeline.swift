@@ -9,6 +9,8 @@ struct Timeline: Sendable {
     let project: Int64
     /// The whole second at which the first jobs are due.
     let start: Instant
+    /// Whether the jobs of an earlier attempt were deleted after their start, so that some may have run.
+    let followsAbandonedJobs: Bool
     /// When the server's clock reaches `start`, on this machine.
     private let localStart: ContinuousClock.Instant
 
@@ -45,7 +47,7 @@ struct Timeline: Sendable {
         try await requireMovingClock(test)
         // The set-up needs up to 120 requests, which `--rate` may spread out.
         var lead = Duration.seconds(2) + test.recorder.interval * 120
-        for _ in 1...attempts {
+        for attempt in 1...attempts {
             let began = ContinuousClock.now
             let (project, now) = try await datedProject(test)
             // The set-up takes as long as about 40 such writes.
@@ -54,7 +56,8 @@ struct Timeline: Sendable {
             // From a minute's last second, the spec `2-59/3` has the same first runs with its step and without it.
             let start = Instant(seconds: earliest % 60 == 59 ? earliest + 1 : earliest)
             let timeline = Timeline(
-                test: test, project: project, start: start, localStart: .now + .milliseconds((start - now).milliseconds)
+                test: test, project: project, start: start, followsAbandonedJobs: attempt > 1,
+                localStart: .now + .milliseconds((start - now).milliseconds)
             )
             timeline.noteStart()
             do {
@@ -116,9 +119,7 @@ struct Timeline: Sendable {
 
     /// Sends an update that every profile accepts.
     func update(_ job: Job, _ change: (inout JobUpdate) -> Void) async throws {
-        var update = JobUpdate(modifiedBy: test.author, projectID: job.projectID)
-        change(&update)
-        _ = try await test.client.updateJob(job.id, update)
+        _ = try await test.client.updateJob(job.id, JobUpdate(keeping: job, by: test.author, change))
     }
 
     /// The end of the wait for something that is due `second` seconds after the start.

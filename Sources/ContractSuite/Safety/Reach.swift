@@ -43,6 +43,7 @@ struct Permissions: Sendable {
     private let isTestCluster: Bool
     let runsJobs: Bool
     let mayHarm: Bool
+    let leavesJobsOut: Bool
     private let hasAccountOption: Bool
     /// Whether the server has several voters, or the user has said that a restart does not endanger it.
     var survivesNewJobs: Bool
@@ -55,6 +56,7 @@ struct Permissions: Sendable {
         isTestCluster = options.isTestCluster || options.mayHarm
         runsJobs = options.runsJobs || options.mayHarm
         mayHarm = options.mayHarm
+        leavesJobsOut = options.leavesJobsOut
         hasAccountOption = target.staysInAccount
         survivesNewJobs = !options.guardsRestartedNode
     }
@@ -67,6 +69,7 @@ struct Permissions: Sendable {
 
     /// Why the run may not reach so far, or nil if it may.
     func objection(to reach: Reach) -> String? {
+        if leavesJobsOut, reach == .testCluster(.job) || reach == .usersExecutions { return SkipReason.jobsLeftOut }
         // The mock has no custom write, so something else would serve it.
         if isMock, !reach.isUnknown { return nil }
         switch reach {

@@ -50,11 +50,11 @@ enum ConsistencyScenario {
     }
 
     private static func jobs(_ fixture: JobFixture, _ test: TestContext) -> Kind {
-        Kind(name: "Job", update: ["retryMax": 1, "projectId": .int(fixture.project), "modifiedBy": "changer"]) {
-            var job = fixture.job(data: test.unique())
-            job.endDate = "2099-06-01T00:00:00Z"
-            job.retryMax = 2
-            return try test.require(try await test.made(by: test.client, [job]).first?.id, "a job")
+        var job = fixture.job(data: test.unique())
+        job.endDate = "2099-06-01T00:00:00Z"
+        job.retryMax = 2
+        return Kind(name: "Job", update: job.update(["retryMax": 1, "modifiedBy": "changer"])) { [job] in
+            try test.require(try await test.made(by: test.client, [job]).first?.id, "a job")
         }
     }
 

@@ -22,8 +22,7 @@ enum ExecutionScenario {
         try await analytics(job, test)
         try await test.check("the totals agree with the account's log", "getExecutionTotals") {
             try test.expectEqual(await client.getExecutionTotals().accountID, test.home.account, "the account")
-            // Unlike the other lists, the log takes a limit of 0.
-            let failed = try await test.totalAndLog(of: .failed, limit: 0)
+            let failed = try await test.totalAndLog(of: .failed)
             try test.expectEqual(failed.total, failed.logged, "failures as the log has them:")
         }
         try await cleanUp(job, test)

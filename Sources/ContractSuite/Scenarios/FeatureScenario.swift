@@ -154,7 +154,7 @@ enum FeatureScenario {
             }
             let made = try await test.made(by: test.client, [job]).first
             try test.expectEqual(made?.retryMax, 15, "retryMax")
-            let update = JobUpdate(modifiedBy: test.author, projectID: job.projectID, retryMax: 14)
+            let update = JobUpdate(keeping: job, by: test.author) { $0.retryMax = 14 }
             try test.expectEqual(
                 await test.client.updateJob(made?.id ?? 0, update).retryMax, 14, "the updated retryMax")
         }
@@ -173,7 +173,7 @@ enum FeatureScenario {
             try test.expectEqual(made.first?.data?.utf8.count, 100_000, "bytes of data:")
             let data = String(repeating: "y", count: 4_000)
             _ = try await test.client.updateJob(
-                made.first?.id ?? 0, JobUpdate(modifiedBy: test.author, projectID: fixture.project, data: data))
+                made.first?.id ?? 0, JobUpdate(keeping: large, by: test.author) { $0.data = data })
             try await admin.removeFeatureFromAccount(home, featureID: 2)
             try await test.refused(400, "100000") { () throws(Scheduler0Error) in
                 try await test.client.createJobs([large])

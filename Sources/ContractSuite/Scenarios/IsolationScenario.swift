@@ -31,7 +31,7 @@ enum IsolationScenario {
                 "executors", fixture.executor, "Executor",
                 ["name": "stolen", "type": "local", "command": "true", "modifiedBy": "thief"]
             ),
-            ("jobs", job, "Job", ["projectId": .int(fixture.project), "data": "stolen", "modifiedBy": "thief"]),
+            ("jobs", job, "Job", .object(fixture.job().update(["data": "stolen", "modifiedBy": "thief"]))),
             ("credentials", test.home.credentialID, "Credential", ["archived": true, "modifiedBy": "thief"]),
         ]
         for (plural, id, kind, change) in rows {
@@ -104,7 +104,7 @@ enum IsolationScenario {
         }
         for (field, id) in [("executorId", fixture.executor), ("projectId", fixture.project)] {
             try await test.check("an update cannot give a job another account's \(field)", "updateJob") {
-                var body: JSONObject = ["projectId": .int(job.projectID), "modifiedBy": "thief"]
+                var body = fixture.job().update(["projectId": .int(job.projectID), "modifiedBy": "thief"])
                 body[field] = .int(id)
                 let response = try await send("PUT", "/jobs/\(job.id)", .object(body))
                 // A server may ignore the project of an update. ``Ownership`` notices if it has not.

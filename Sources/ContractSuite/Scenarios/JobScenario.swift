@@ -49,7 +49,7 @@ enum JobScenario {
         }
         let canChangeSpec = try await updates(asked, test)
         try await UpdatedFields.jobs(fixture, test).check()
-        try await change(made, fixture, test)
+        try await change(made, asked, test)
         try await JobRuleUpdates(fixture, test).check(canChangeSpec: canChangeSpec)
         try await oneTime(fixture, test)
         try await StoredValues.job(fixture, test).check()
@@ -105,12 +105,12 @@ enum JobScenario {
         }
         let project = asked.projectID
         try await test.check("an update needs no projectId", "updateJob") {
-            for job in try await updated(by: JobUpdate(modifiedBy: "changer", data: "changed")) {
+            for job in try await updated(by: JobUpdate(keeping: asked) { ($0.projectID, $0.data) = (nil, "changed") }) {
                 try test.expectEqual(job.projectID, project, "projectId")
             }
         }
         let newSpec: Void? = try await test.check("an update can change the spec", "updateJob") {
-            for job in try await updated(by: JobUpdate(modifiedBy: "changer", projectID: project, spec: "@hourly")) {
+            for job in try await updated(by: JobUpdate(keeping: asked) { $0.spec = "@hourly" }) {
                 try test.expectEqual(job.spec, "@hourly", "spec")
             }
         }
@@ -126,7 +126,7 @@ enum JobScenario {
             }
         }
         try await test.check("an update can raise retryMax above 3", "updateJob") {
-            for job in try await updated(by: JobUpdate(modifiedBy: "changer", projectID: project, retryMax: 5)) {
+            for job in try await updated(by: JobUpdate(keeping: asked) { $0.retryMax = 5 }) {
                 try test.expectEqual(job.retryMax, 5, "retryMax")
             }
         }
@@ -137,21 +137,19 @@ enum JobScenario {
             }
         }
         try await test.check("an update records who made it and when", "updateJob") {
-            let read = try await updated(by: newData).last
+            let read = try await updated(by: JobUpdate(keeping: asked) { $0.data = "changed" }).last
             try test.expectEqual(read?.modifiedBy, "changer", "modifiedBy")
             _ = try test.require(read?.dateModified, "dateModified")
         }
         return newSpec != nil
     }
 
-    private static func change(_ made: Job, _ fixture: JobFixture, _ test: TestContext) async throws(Stop) {
+    private static func change(_ made: Job, _ asked: JobCreate, _ test: TestContext) async throws(Stop) {
         let client = test.client
         try await test.check("a job is switched off and on", "updateJob") {
-            _ = try await client.updateJob(
-                made.id, JobUpdate(modifiedBy: "changer", projectID: fixture.project, status: .inactive))
+            _ = try await client.updateJob(made.id, JobUpdate(keeping: asked) { $0.status = .inactive })
             try test.expectEqual(try await client.getJob(made.id).status, .inactive, "status")
-            _ = try await client.updateJob(
-                made.id, JobUpdate(modifiedBy: "changer", projectID: fixture.project, status: .active))
+            _ = try await client.updateJob(made.id, JobUpdate(keeping: asked) { $0.status = .active })
             try test.expectEqual(try await client.getJob(made.id).status, .active, "status")
         }
     }

@@ -84,7 +84,7 @@ enum LocalExecutorScenario {
             _ = try await client.pullLocalExecutorJobs(own.executor)
             try await client.deleteJob(ids[0], deletedBy: test.author)
             _ = try await client.updateJob(
-                ids[1], JobUpdate(modifiedBy: test.author, projectID: own.project, data: "second"))
+                ids[1], JobUpdate(keeping: job, by: test.author) { $0.data = "second" })
             let stored = try await test.raw("GET", "/jobs/\(ids[1])").data
             let pulled = try await test.raw("GET", "/local-executors/\(own.executor)/jobs").data.arrayValue ?? []
             try test.expectEqual(pulled.compactMap(CreatedRows.id).sorted(), ids.dropFirst().sorted(), "pulled jobs:")

@@ -21,6 +21,10 @@ struct NodeEndingChecks {
         try await test.check("leadership is transferred", "transferLeadership") {
             test.expectWording(try await admin.transferLeadership().status, "leadership transferred")
         }
+        // Some servers ignore the parameter, so any documented response is right.
+        try await test.check("a transfer to an invalid node gets a documented response", "transferLeadership") {
+            _ = try await test.raw("POST", "/cluster/transfer-leadership?targetNodeId=abc", as: .client(admin))
+        }
         try await check("a node removes itself", "removeSelf", "remove-self", "removed")
         try await check("a node adds itself", "addSelf", "add-self", "added")
         if let leader {

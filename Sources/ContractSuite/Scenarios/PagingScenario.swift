@@ -86,8 +86,7 @@ enum PagingScenario {
         for (index, author) in [(4, "b"), (9, "a"), (1, "c")] as [(Int, JSON)] {
             var updates: [(path: String, body: JSON)] = [("/credentials/\(credentials[index])", ["modifiedBy": author])]
             if index < made.count {
-                updates.append(
-                    ("/jobs/\(made[index].id)", ["modifiedBy": author, "projectId": .int(made[index].projectID)]))
+                updates.append(("/jobs/\(made[index].id)", .object(jobs[index].update(["modifiedBy": author]))))
             }
             if let executor = executors[index] {
                 updates.append(

@@ -126,7 +126,8 @@ enum ProjectScenario {
     private static func move(_ job: Int64?, to project: Int64?, _ test: TestContext) async -> Job? {
         guard let job, let project else { return nil }
         let client = test.unrecorded.client
-        _ = try? await client.updateJob(job, JobUpdate(modifiedBy: "changer", projectID: project))
+        guard let stored = try? await client.getJob(job) else { return nil }
+        _ = try? await client.updateJob(job, JobUpdate(keeping: stored, by: "changer") { $0.projectID = project })
         return (try? await client.getJob(job)).flatMap { $0.projectID == project ? $0 : nil }
     }
 

@@ -88,7 +88,11 @@ struct SampleRows: Sendable {
     private func fields(of row: RowID) -> JSONObject {
         switch row.collection {
         case "projects": ["description": .string(test.unique())]
-        case "jobs": ["projectId": .int(project.id), "data": .string(test.unique())]
+        case "jobs":
+            [
+                "projectId": .int(project.id), "data": .string(test.unique()), "spec": "@yearly",
+                "startDate": "2099-01-01T00:00:00Z",
+            ]
         case "executors":
             [
                 "name": .string(test.unique()), "type": "webhook_url", "webhookUrl": .string(TestContext.deadWebhook),
@@ -105,11 +109,7 @@ struct SampleRows: Sendable {
         switch row {
         case project: return request.with(["name": .string(test.unique())])
         case credential: return request.with(["scopes": ["read"], "expiresInSeconds": 86_400])
-        case job:
-            return request.with([
-                "executorId": .int(executor.id), "timezone": "UTC", "spec": "@yearly",
-                "startDate": "2099-01-01T00:00:00Z",
-            ])
+        case job: return request.with(["executorId": .int(executor.id), "timezone": "UTC"])
         default: return request
         }
     }

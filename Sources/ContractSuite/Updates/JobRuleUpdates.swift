@@ -42,6 +42,9 @@ final class JobRuleUpdates {
                 { test.expectField(after.field(field), before.field(field), field) }
             }
         }
+        for field in ["data", "retryMax", "startDate", "endDate", "status"] {
+            try await test.check("an update without \(field) keeps it", "updateJob") { try await expectKept(field) }
+        }
         for rule in JobRule.valid {
             guard let fields = rule.sentFields, canChangeSpec || fields["spec"] == nil else { continue }
             try await test.check("a change to a job \(rule.title) is accepted", "updateJob") {
@@ -54,30 +57,47 @@ final class JobRuleUpdates {
         }
     }
 
+    private func expectKept(_ field: String) async throws {
+        let path = try await job()
+        var update = body([:], by: "changer")
+        // This undoes what an earlier check has changed.
+        try test.expect(await test.raw("PUT", path, .object(update)), status: 200)
+        let before = try await test.raw("GET", path).data
+        update[field] = .none
+        try test.expect(await test.raw("PUT", path, .object(update)), status: 200)
+        let after = try await test.raw("GET", path).data
+        if Comparison(path, test).changedFields(from: before, to: after).contains(field) {
+            test.expectField(after.field(field), before.field(field), field)
+        }
+    }
+
     private func expectRefusal(of fields: JSONObject, by author: JSON?, status: Int, _ word: String) async throws {
         let path = try await job()
         var body = body(fields, by: author)
         // A valid field shows whether a part of the update is stored.
-        body["data"] = body["data"] ?? "refused"
+        body["data"] = fields["data"] ?? "refused"
         intactJob = nil
         try await test.expectRefusedUpdate(of: path, body, status: status, word)
         intactJob = path
     }
 
     private func body(_ fields: JSONObject, by author: JSON?) -> JSONObject {
-        var body = fields
-        body["projectId"] = body["projectId"] ?? .int(fixture.project)
+        var body = firstJob.update(fields)
         body["modifiedBy"] = author
         return body
     }
 
-    private func job() async throws -> String {
-        if let intactJob { return intactJob }
+    private var firstJob: JobCreate {
         var job = fixture.job(data: "first")
         job.status = .inactive
         job.endDate = JobRule.end
         job.retryMax = 2
-        let path = "/jobs/\(try test.require(await test.made(by: test.client, [job]).first, "a job").id)"
+        return job
+    }
+
+    private func job() async throws -> String {
+        if let intactJob { return intactJob }
+        let path = "/jobs/\(try test.require(await test.made(by: test.client, [firstJob]).first, "a job").id)"
         intactJob = path
         return path
     }

@@ -80,7 +80,7 @@ struct StoredValues {
         try await test.check("\(update) stores the everyday values of \(operationID)", update) {
             var body = JSONObject(values.filter { $0.key != "createdBy" } + [("modifiedBy", "changer")])
             // The real server needs these in each update.
-            for field in ["projectId", "type"] { body[field] = stored[field] }
+            for field in ["projectId", "type", "startDate"] { body[field] = stored[field] }
             let response = try await test.raw("PUT", path, .object(body))
             test.recorder.ignoreReturnedRow()
             try test.expect(response, status: 200)

@@ -71,7 +71,7 @@ extension UpdatedFields {
     }
 
     static func jobs(_ fixture: JobFixture, _ test: TestContext) -> UpdatedFields {
-        UpdatedFields(test: test, operationID: "updateJob", repeated: ["projectId"]) { _ in
+        UpdatedFields(test: test, operationID: "updateJob", repeated: JobCreate.keptFields) { _ in
             // The zones have no offset, so that no date is shifted (`zulu-dates-are-local`).
             var job = fixture.job(data: "first")
             job.timezone = "Atlantic/Reykjavik"

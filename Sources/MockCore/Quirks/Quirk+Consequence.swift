@@ -16,6 +16,6 @@ extension Quirk {
         .snakeCaseSettingsOnly, .schedulerNeverRecovers, .repeatedHourRunsTwice, .cronSearchFiveYears,
         .reportedJobsStayActive, .reportTimesNeedOffset, .updateSkipsZeroValues, .anyPathIsRestored, .runsAfterEndDate,
         .attemptsKeepTheirRequest, .finishedJobsAreRewritten, .quotaCheckedAfterAttempt, .featureThreeRequeuesJobs,
-        .testInvokeRetries,
+        .testInvokeRetries, .updateReplacesJob,
     ]
 }

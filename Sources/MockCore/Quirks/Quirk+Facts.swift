@@ -87,9 +87,9 @@ extension Quirk {
         case .executionsNeverRenewed:
             QuirkFacts(
                 [86], "The execution quota is renewed every month, at nextResetDate.",
-                server: "The execution quota is never renewed, and the jobs that it stops stay inactive.",
+                server: "The execution quota may never be renewed, and the jobs that it stops stay inactive.",
                 instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.",
-                evidence: .source)
+                evidence: .inferred("the public code renews no quota, but the start-up code is private"))
         case .noLeases:
             QuirkFacts(
                 [92], "A local executor renews a lease with each pull. A run that no executor pulled fails.",
@@ -174,8 +174,9 @@ extension Quirk {
                 [28], "GET /async-tasks/{id} waits for the task to finish and returns it with its output.",
                 server: "A GET that had to wait for a task returns state 1 or state 2 with empty output and a "
                     + "dateCreated in year 1.",
-                instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isReported: false,
-                evidence: .runIn2024)
+                instead: "Poll until the state is 3, or the state is 2 and the output is not empty. The public "
+                    + "source has fixed the empty output of state 2, but the hosted service may still have it.",
+                isReported: false, evidence: .run)
         case .unknownExecutorIsZero:
             QuirkFacts(
                 [24], "GET returns 404 for an unknown executor.",
@@ -336,8 +337,9 @@ extension Quirk {
         case .negativeLimitBreaksOff:
             QuirkFacts(
                 [65], "GET /executions rejects a negative limit.",
-                server: "GET /executions with a negative limit closes the connection without a response.",
-                instead: "Send a limit of 0 or more.")
+                server: "GET /executions with a negative limit closes the connection without a response. The public "
+                    + "source has fixed this, and returns 400.",
+                instead: "Send a limit of 1 or more.")
         case .promptLimitsAreServerErrors:
             QuirkFacts(
                 [38], "A prompt that exceeds the size limits returns 400.",
@@ -378,14 +380,15 @@ extension Quirk {
                 instead: "Refer to a project and an executor that exist.")
         case .snakeCaseSettingsOnly:
             QuirkFacts(
-                [37], "The Python client sends AI settings in camelCase.",
+                [37], "The Python client 1.2.0 sends AI settings in camelCase.",
                 server: "AI settings in camelCase are silently ignored.",
                 instead: "Send AI settings in snake_case: `openai_api_key`, `active_models`.")
         case .settingsWithoutModel:
             QuirkFacts(
                 [100], "AI settings have top-level provider and model fields.",
-                server: "AI settings have their provider and model only in active_models.",
-                instead: "Read the first item of active_models.", isReported: false)
+                server: "AI settings have their provider and model only in active_models. A PUT drops the two "
+                    + "top-level fields.",
+                instead: "Write active_models, and read its first item.")
         case .clusterFaultsAreServerErrors:
             QuirkFacts(
                 [101, 102], "An unknown node, or a rebuild on a node other than the seed node, is a client error.",
@@ -519,9 +522,7 @@ extension Quirk {
                 [106], "The task of a backup or restore belongs to the account that started it.",
                 server: "The task of a backup or restore belongs to account 1. With any other account in the header, "
                     + "reading it returns 404.",
-                instead: "Start the task and read it with the operator's login and `X-Account-ID: 1`.",
-                isReported: false,
-                evidence: .source)
+                instead: "Start the task and read it with the operator's login and `X-Account-ID: 1`.")
         case .datesKeepOffset:
             QuirkFacts(
                 [107], "Dates are returned in UTC.",
@@ -714,6 +715,21 @@ extension Quirk {
                 server: "A task creates the jobs after the 202, so the next list usually lacks them.",
                 instead: "Poll GET /async-tasks/{id} until its state is 2, and only then list the jobs.",
                 isReported: false)
+        case .updateReplacesJob:
+            QuirkFacts(
+                [141], "PUT /jobs/{id} changes only the fields that it names.",
+                server: "A job's PUT erases the data, retryMax and dates that it omits, and resumes a paused job "
+                    + "unless it has the status. It returns 400 for a past date, and without spec and startDate.",
+                instead: "Read the job, and send its spec, data, retryMax, status and future dates again, with the "
+                    + "offset of its time zone. Omit a past startDate.",
+                evidence: .inferred(
+                    "the code that was imported from the private repository does so (run), and only the public copy "
+                        + "was patched. `calibrate` settles it for your server"))
+        case .zeroLimitRefused:
+            QuirkFacts(
+                [142], "GET /executions accepts a limit of 0.",
+                server: "GET /executions with a limit of 0 returns 400. The code before the public patches accepts it.",
+                instead: "Send a limit of 1 or more.")
         }
     }
 }

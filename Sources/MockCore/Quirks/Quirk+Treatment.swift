@@ -22,16 +22,16 @@ extension Quirk {
         case .cronSecondsFirst, .endlessCronSearch, .finishedJobsCrashServer, .reportsCrashServer,
             .runningJobsAreRequeued:
             .harms
-        case .cleanupRetiresJobs: .harmsAboveFirstLevel
+        case .cleanupRetiresJobs, .updateReplacesJob: .harmsAboveFirstLevel
         case .deletedJobsReadable, .pullListsInactiveJobs, .newJobsAreUnlisted: .reproducedInTests
         case .executorRequired, .jobCreatorRequired, .pastDatesRefused, .retryMaxThree, .specImmutable,
             .updateNeedsProject, .scopesRequired, .accountHeaderEverywhere:
             .refusedInProduction
         case .noLeases, .promptsCostNoToken, .platformModelsCost, .hourlyAnalytics,
-            .snakeCaseSettingsOnly, .settingsWithoutModel, .patchNeedsTrigger:
+            .snakeCaseSettingsOnly, .settingsWithoutModel, .backupsBelongToSystem, .patchNeedsTrigger:
             .contradicted
         case .executionsNeverRenewed, .monthsOfThirtyDays, .promptSizesLast, .followersAnswerTwice, .restoreKeepsClock,
-            .backupsBelongToSystem, .emptyPageIsNull, .unusualClockChanges:
+            .emptyPageIsNull, .unusualClockChanges:
             .unseen
         case .doubleBody, .nullBreaksOff, .negativeLimitBreaksOff, .negativeRetriesAccepted,
             .outcomesHaveNoIdentity:

@@ -147,6 +147,9 @@ package enum Quirk: Int, CaseIterable, Sendable {
     case promptSearchIgnoresCase
     // Jobs, continued
     case newJobsAreUnlisted
+    case updateReplacesJob
+    // Lists, continued
+    case zeroLimitRefused
 
     /// Whether the mock never reproduces the quirk, and so reports it under every profile.
     package var isWarningOnly: Bool {
@@ -163,8 +166,11 @@ package enum Quirk: Int, CaseIterable, Sendable {
     /// which may rely on how the default profile ends a one-time job, sets the clock back or shows a backup's task.
     package var isSwept: Bool { ![.reportedJobsStayActive, .restoreKeepsClock, .backupsBelongToSystem].contains(self) }
 
-    /// The quirks of the profile `server`. The race of a new job's list is only for tests.
-    package static let all = Set(allCases.filter { !$0.isRefuted && $0 != .newJobsAreUnlisted })
+    /// The quirks of the profile `server`. The race of a new job's list is only for tests, and the public source has
+    /// patched the update that replaces a job.
+    package static let all = Set(allCases.filter { !$0.isRefuted }).subtracting([
+        .newJobsAreUnlisted, .updateReplacesJob,
+    ])
 
     /// The name in options, headers and lists, such as `cron-seconds-first`.
     package var name: String { Self.names[rawValue] }

@@ -54,9 +54,9 @@ extension Refusal {
     static let tooFar = Refusal.clarify("too_far", "That is more than twenty years away.")
     static let past = Refusal.clarify("time_in_the_past", "That time has already passed; say a time in the future.")
     static let vague = Refusal.clarify("vague_time", "That is too vague to schedule; say how often or when exactly.")
-    static let eventRelative = Refusal.clarify(
+    package static let eventRelative = Refusal.clarify(
         "relative_to_event",
-        "When that happens is not known here; give a date and time, or name one of the request's events.")
+        "The event has no date; give a date and time, or name one of the request's events.")
     static let ambiguousDays = Refusal.clarify(
         "once_or_every_week", "Is that once, or every week? Say 'every' or name a date.")
     static let onceOrEveryDay = Refusal.clarify(

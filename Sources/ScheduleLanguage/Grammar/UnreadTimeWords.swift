@@ -177,7 +177,7 @@ struct UnreadTimeWords {
             !reader.isWord(first, "let don't"), !reader.beginsAction(first - 1..<first),
             roles[first] != .article || isTime(first + 1),
             // "Full backup on Sunday at 1, incremental on Monday at 2", "at 6pm: gym", "at 9 with Bob"
-            !isComment(gap), !reader.isJoint(gap.lowerBound) || gap.upperBound > lastTime,
+            !isComment(gap), !isNounOfSchedule(first), !reader.isJoint(gap.lowerBound) || gap.upperBound > lastTime,
             // "ask mum on Sunday what she needs"
             gap.upperBound < roles.count || !reader.isWord(first, "what how who where which why"),
             !reader.isMark(first - 1, ":"),
@@ -195,6 +195,12 @@ struct UnreadTimeWords {
                     && reader.mentions("to that about", in: gap)
         else { return nil }
         return first
+    }
+
+    /// Whether the schedule stands between an article and this word: "a daily 9am *summary*".
+    private func isNounOfSchedule(_ index: Int) -> Bool {
+        guard roles[index] == .task, let before = roles[..<index].lastIndex(where: { $0 != nil }) else { return false }
+        return before > 0 && before < index - 1 && reader.frequency(before) != nil && roles[before - 1] == .article
     }
 
     /// Whether the gap is a closing remark that follows punctuation and has no time word: "alarm at 5:50am, *early

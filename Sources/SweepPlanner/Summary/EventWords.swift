@@ -11,7 +11,8 @@ struct EventWords {
     private static let lookFirst =
         "Look for its result (by name, or by a key in the job's data) before you retry or give up."
     private static let idempotent =
-        "Make the handler idempotent: ignore a webhook whose job ID and lastExecutionDateTime you have handled."
+        "Make the handler idempotent: ignore a webhook whose job ID and lastExecutionDateTime you have handled. "
+        + "Let that key expire before the next run, which can have the same one."
     private static let poll = "Read the task until its state is 3 (failed), or 2 with an output."
     private static let retryWrite = "Retry the write with growing pauses for about 20 seconds, or report the error."
     private static let setRetryMax = "Give the job a retryMax of 1 to 3, so that a failed delivery is tried again."

@@ -68,6 +68,9 @@ struct Contract: ParsableCommand {
             """)
     var testCluster = false
 
+    @Flag(help: "Create no job, and give a verdict on the rest. This is for a cluster that is in use.")
+    var noJobs = false
+
     @Flag(help: "Let jobs run in your own account, which spends some of its executions.")
     var runJobs = false
 
@@ -161,6 +164,10 @@ struct Contract: ParsableCommand {
         options.isTestCluster = try environment.isSet(testCluster, "test-cluster")
         options.mayHarm = try environment.isSet(mayHarm, "may-harm")
         options.runsJobs = try environment.isSet(runJobs, "run-jobs")
+        options.leavesJobsOut = try environment.isSet(noJobs, "no-jobs")
+        if options.leavesJobsOut, options.runsJobs || options.mayHarm {
+            throw .cannotStart("--no-jobs contradicts \(options.runsJobs ? "--run-jobs" : "--may-harm"); choose one")
+        }
         // A terminal shows each check on a line that is overwritten.
         if !Standard.error.isTerminal {
             options.announce = { Standard.error.write("scheduler0-mock: contract: \($0)\n") }

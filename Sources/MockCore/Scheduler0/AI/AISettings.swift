@@ -16,6 +16,7 @@ enum AISettings {
         let stored = try StoredAISettings.find(account, request.db)
         var members = ObjectBuilder(request.api.quirks)
         members.add("account_id", account)
+        if stored == nil { request.api.report(.settingsWithoutModel, "the real server returns no provider or model") }
         if !request.api.markTriggered(.settingsWithoutModel) {
             members.add("provider", stored?.provider ?? stored?.activeModels.first?["provider"]?.stringValue ?? "")
             members.add("model", stored?.model ?? stored?.activeModels.first?["model"]?.stringValue ?? "")
@@ -41,8 +42,8 @@ enum AISettings {
             if let key = try text(name, fields, request) { keys[name] = key }
         }
         let models = try models(fields, keys: keys, request)
-        let provider = try text("provider", fields, request)
-        let model = try text("model", fields, request)
+        let provider = try topLevel("provider", fields, request)
+        let model = try topLevel("model", fields, request)
         if let provider { try check(provider: provider, model: model ?? "", place: 0, keys: keys) }
         try request.db.run(
             """
@@ -63,6 +64,12 @@ enum AISettings {
         if let text = try fields.text(name) { return text }
         guard let text = try fields.text(camelCase(name)) else { return nil }
         return isIgnored(camelCase(name), request) ? nil : text
+    }
+
+    private static func topLevel(_ name: String, _ fields: Fields, _ request: Request) throws -> String? {
+        guard let text = try fields.text(name) else { return nil }
+        let drops = "the real server drops a top-level \(name)"
+        return request.api.isOnElseReport(.settingsWithoutModel, at: "/\(name)", drops) ? nil : text
     }
 
     private static func isIgnored(_ name: String, _ request: Request) -> Bool {

@@ -8,7 +8,7 @@ enum Cluster {
         "listNodes": nodes, "addNode": addNode, "removeNode": removeNode,
         "promoteNode": { try known($0, says: "node promoted to voter") },
         "demoteNode": { try known($0, says: "node demoted to non-voter") },
-        "transferLeadership": { _ in status("leadership transferred") }, "forceRebuild": forceRebuild,
+        "transferLeadership": transferLeadership, "forceRebuild": forceRebuild,
         "addSelf": addSelf, "removeSelf": { _ in status("removed") },
         "resetRaft": { _ in status("raft reset") }, "dumpScheduleQueue": scheduleQueue,
         "dumpJobExecutionsCache": { _ in HTTPResponse.success([:]) }, "dumpJobQueues": jobQueues,
@@ -76,6 +76,15 @@ enum Cluster {
         guard let text = request.call.query(name) else { throw Problem.nodeParameterRequired(name) }
         guard let id = Int64(goUnsigned: text) else { throw Problem.nodeIDInvalid(name, text) }
         return id
+    }
+
+    /// Observed: observed 14 (U10).
+    private static func transferLeadership(_ request: Request) throws -> HTTPResponse {
+        if request.call.query("targetNodeId") != nil {
+            let id = try nodeID(request, "targetNodeId")
+            guard try isKnown(id, request) else { throw Problem.transferTargetUnknown(id) }
+        }
+        return status("leadership transferred")
     }
 
     private static func forceRebuild(_ request: Request) throws -> HTTPResponse {

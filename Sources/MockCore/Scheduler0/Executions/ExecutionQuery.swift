@@ -30,6 +30,7 @@ struct ExecutionQuery {
             try request.api.breakOff(.negativeLimitBreaksOff)
         }
         let limit = try Self.number(call, "limit", invalid: "limit")
+        if limit == 0 { try request.api.refuse(.zeroLimitRefused, .limitNotPositive) }
         self.limit = limit ?? (request.has(.fiftyExecutionsAPage) ? 50 : 10)
         let start = try Self.date(request, "startDate")
         let end = try Self.date(request, "endDate")

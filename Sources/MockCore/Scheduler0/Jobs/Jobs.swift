@@ -157,6 +157,11 @@ enum Jobs {
         var values = try JobRules(request).check(change.merged(), changes: change.body)
         values.projectID = project
         if values.spec != stored.spec { try request.api.refuse(.specImmutable, .jobSpecImmutable, at: "/spec") }
+        if request.isSubjectToFaults {
+            let replacement = try JobReplacement(body, of: stored, api: request.api)
+            try replacement.check()
+            replacement.erase(from: &values)
+        }
         try store(values, modifiedBy: modifiedBy, at: change.date ?? request.now, id: id, request)
         let updated = try find(id, request)
         // A reported one-time job is inactive already, but only in the mock.

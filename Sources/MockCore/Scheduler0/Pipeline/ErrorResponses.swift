@@ -124,6 +124,7 @@ extension Problem {
     }
     static let jobStartPast = Problem(400, "job start date is in the past")
     static let jobEndPast = Problem(400, "job end date is in the past")
+    static let limitNotPositive = Problem(400, "limit must be positive")
     static let jobEndBeforeStart = Problem(400, "job end date is before start date")
     static func jobRetryMax(limit: Int64) -> Problem { Problem(400, "job retry max is greater than \(limit)") }
     static let jobRetryMaxNegative = Problem(400, "job retry max is less than 0")
@@ -257,6 +258,7 @@ extension Problem {
     static func nodeUnknown(_ id: String) -> Problem {
         Problem(404, "node \(id) not found in cluster").answered(500, under: .clusterFaultsAreServerErrors)
     }
+    static func transferTargetUnknown(_ id: Int64) -> Problem { Problem(500, "node \(id) not found in cluster") }
     static func nodeToRemoveUnknown(_ id: Int64) -> Problem { Problem(404, "node \(id) not found in cluster") }
     static func notSeedNode(own: String, seed: String) -> Problem {
         Problem(400, "node \(own) is not the seed node \(seed); cannot force rebuild")

@@ -22,7 +22,7 @@ extension Scheduler0 {
     /// Reports what the real server will do later, or what no profile reproduces, unless the quirk was disabled by name.
     func warn(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: String) {
         let isOn = quirks.contains(quirk) && !quirk.isWarningOnly
-        if isOn, quirk.treatment == .harms, differences.standing(of: quirk) == .grave {
+        if isOn, [.harms, .harmsAboveFirstLevel].contains(quirk.treatment), differences.standing(of: quirk) == .grave {
             return differences.note(quirk, as: .reproducedHarm, when: .taken, at: pointer) { realBehaviour }
         }
         let isReproduced = isOn && quirk.treatment == .reproduced

@@ -16,7 +16,7 @@ struct PromptEngine {
         let reason: String
         /// Whether the mock's classifier has allowed a prompt that the real one may refuse.
         var isRisky = false
-        /// How to reword a prompt that the mock's classifier has refused.
+        /// How to reword a prompt that the mock has refused.
         var hint: String?
 
         init(text: String, decision: String, reason: String) {
@@ -33,6 +33,10 @@ struct PromptEngine {
 
         var json: JSON { ["text": .string(text), "decision": .string(decision), "reason": .string(reason)] }
     }
+
+    private static let eventHint =
+        "the event has no date, so the mock cannot tell when the job is due; give a date and time, "
+        + "or stub the answer with PUT /__admin/prompts"
 
     /// At level 1.2 the classifier runs first, as on the real server. At 1.0 a bare schedule phrase is accepted.
     let classifiesFirst: Bool
@@ -58,8 +62,10 @@ struct PromptEngine {
             allowed.isRisky = isRisky
             return .jobs(configurations.map(\.json), allowed)
         case .refused(let errorResponse):
-            return .refused(
-                Classified(text: body.prompt, decision: errorResponse.decision.rawValue, reason: errorResponse.reason))
+            var refusal = Classified(
+                text: body.prompt, decision: errorResponse.decision.rawValue, reason: errorResponse.reason)
+            if errorResponse == .eventRelative { refusal.hint = Self.eventHint }
+            return .refused(refusal)
         }
     }
 

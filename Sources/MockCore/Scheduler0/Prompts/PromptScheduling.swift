@@ -76,18 +76,21 @@ enum PromptScheduling {
             }
             return (found, "pinned", nil)
         }
-        let all = try request.db.all(
+        let stored = try request.db.all(
             """
             SELECT \(StoredExecutor.columns) FROM executors
             WHERE account_id = ? AND date_deleted IS NULL ORDER BY id LIMIT 1000
             """, [account], StoredExecutor.init)
+        // A real account has no sample executor.
+        let own = stored.filter { $0.createdBy != "quickstart" }
+        let all = own.isEmpty ? stored : own
         guard let first = all.first else { throw Problem.noExecutors }
         if all.count == 1 { return (first, "only", nil) }
-        return try bestMatch(of: all, for: body.prompt)
+        return try bestMatch(of: all, for: ([body.prompt] + body.channels + body.purposes).joined(separator: " "))
     }
 
     /// The mock has no language model, so it picks the executor whose name, description and tags share the most words
-    /// with the prompt.
+    /// with the prompt, its channels and its purposes.
     private static func bestMatch(
         of executors: [StoredExecutor], for prompt: String
     ) throws -> (executor: StoredExecutor, by: String, reason: String?) {

@@ -55,9 +55,12 @@ enum AsyncTasks {
     /// account 1; the real server allows that only with account 1's header.
     /// Read in source: server-behaviour 12, task ownership.
     private static func mayRead(_ task: StoredTask, _ request: Request) throws -> Bool {
-        if try task.accountID == request.accountID { return true }
-        guard task.accountID == Accounts.systemID, request.caller.mayNameAnyAccount else { return false }
-        return task.service == createJob || !request.api.markTriggered(.backupsBelongToSystem)
+        let account = try request.accountID
+        let isOwn = task.accountID == account
+        guard isOwn || task.accountID == Accounts.systemID && request.caller.mayNameAnyAccount else { return false }
+        if task.service == createJob || account == Accounts.systemID { return true }
+        let hides = "the real server returns 404, because the task belongs to account 1"
+        return !request.api.isOnElseReport(.backupsBelongToSystem, when: .status(404), hides) || isOwn
     }
 
     /// Stores a task and returns its request ID. A task with an `output` is stored as already completed.
