@@ -55,7 +55,7 @@ import WireJSON
         let test = try world()
         let omitted: JSONObject = ["data": .null, "retryMax": .null, "status": .null, "endDate": .null]
         #expect(put(omitted, to: test.soundJob(), test).status == 200)
-        #expect(test.control("POST", "jobs/\(test.soundJob(["data": "kept"]))/pause").status == 200)
+        #expect(test.control("PUT", "jobs/\(test.soundJob(["data": "kept"]))", ["status": "inactive"]).status == 200)
         #expect(!test.differences.contains("update-replaces-job"))
     }
 

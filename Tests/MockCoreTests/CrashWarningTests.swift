@@ -13,7 +13,7 @@ import WireJSON
     {
         let test = try TestWorld {
             $0.profile = profile
-            $0.quirks = ["task-events-first": false]
+            $0.quirks = ["task-events-first": false, "update-replaces-job": false]
         }
         let worker = test.call("POST", "/local-executors", ["name": "w", "command": "true", "createdBy": "t"])
         let executor = worker.data["id"]?.intValue ?? 0

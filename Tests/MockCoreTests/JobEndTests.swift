@@ -73,7 +73,7 @@ import WireJSON
     }
 
     @Test func anEndBetweenRunsWarnsWithTheUpdate() throws {
-        let test = try TestWorld()
+        let test = try TestWorld.keepingOmittedFields()
         #expect(test.update(test.soundJob(), ["endDate": "2026-12-31T23:59:59Z"]).status == 200)
         #expect(test.differences == ["runs-after-end-date"])
     }
@@ -104,7 +104,7 @@ import WireJSON
 
     @Test(arguments: [("P2DT12H", true), ("P1DT12H", false)])
     func aJobThatIsResumedAfterItsEndWarnsUnlessItHasMissedARun(pausedAfter span: String, warns: Bool) throws {
-        let test = try TestWorld()
+        let test = try TestWorld.keepingOmittedFields()
         let job = test.soundJob(["endDate": "2026-01-03T20:00:00Z"])
         try test.advance(by: span)
         #expect(test.update(job, ["status": "inactive"]).status == 200)

@@ -37,7 +37,7 @@ import WireJSON
 
     @Test(arguments: [("P1D", []), ("P2D", ["idle-jobs-stay-idle"])])
     func extendingAJobWarnsOnlyOnceItHasEnded(after span: String, expected: [String]) throws {
-        let test = try TestWorld()
+        let test = try TestWorld.keepingOmittedFields()
         let job = dailyJob(test, end: "2026-01-02T09:00:00Z")
         try test.advance(by: span)
         #expect(test.update(job, ["endDate": "2026-01-04T09:00:00Z", "status": "active"]).status == 200)
@@ -170,7 +170,7 @@ import WireJSON
     // MARK: Applications that follow the advice
 
     @Test func aJobThatIsSentBackAsItWasReadGetsNoWarning() throws {
-        let test = try TestWorld()
+        let test = try TestWorld.keepingOmittedFields()
         let job = test.soundJob([
             "timezone": "Europe/Berlin", "startDate": "2026-01-01T09:00:00+01:00",
             "endDate": "2026-07-01T09:00:00+02:00",
@@ -183,7 +183,7 @@ import WireJSON
 
     @Test(arguments: [true, false])
     func aHandlerThatStopsItsJobGetsNoWarning(recurs: Bool) throws {
-        let test = try TestWorld()
+        let test = try TestWorld.keepingOmittedFields()
         let job = test.soundJob(recurs ? [:] : ["spec": nil])
         try test.advance(by: "PT10H") { _ in test.update(job, ["status": "inactive"]).status == 200 }
         if recurs { #expect(test.update(job, ["status": "active"]).status == 200) }

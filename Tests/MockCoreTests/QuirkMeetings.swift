@@ -9,6 +9,11 @@ extension TestWorld {
         control("GET", "differences").json["differences"]?.arrayValue?.compactMap { $0["name"]?.stringValue } ?? []
     }
 
+    /// A world for tests whose updates name only the field that is their subject.
+    static func keepingOmittedFields() throws -> TestWorld {
+        try TestWorld { $0.quirks["update-replaces-job"] = false }
+    }
+
     func warning(_ name: String) -> JSON? {
         control("GET", "differences").json["differences"]?.arrayValue?.first { $0["name"]?.stringValue == name }
     }

@@ -22,7 +22,7 @@ import Testing
     }
 
     @Test func aHandlerWaitsForTheTest() async throws {
-        try await withWorld { world in
+        try await withWorld(.init(profile: .realistic)) { world in
             let calls = Mutex(0)
             try await world.deliver { _ in calls.withLock { $0 += 1 } }
             var job = daily

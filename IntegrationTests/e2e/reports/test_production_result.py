@@ -114,6 +114,26 @@ def test_it(scheduler0_mock):
     assert "every response matches" in cli("replay", file).stdout
 
 
+def test_a_job_that_a_resumption_does_not_restart_is_named_first_and_also_in_a_passing_run(pytester):
+    pytester.makepyfile(START + """
+from scheduler0.types import JobUpdateRequestBody
+
+@pytest.mark.parametrize("runs", [0, 1])
+def test_it(scheduler0_mock, runs):
+    create(scheduler0_mock, start_date="2026-01-01T09:00:00Z")
+    for status in ["inactive", "active"]:
+        start = "2026-01-01T09:00:00Z" if status == "inactive" else None
+        fields = dict(project_id=123, modified_by="me", spec="0 0 9 * * *", status=status, start_date=start)
+        scheduler0_mock.client().update_job("1", JobUpdateRequestBody(**fields))
+        scheduler0_mock.advance(days=1)
+    assert len(scheduler0_mock.sink().received) == runs
+""")
+    passed = pytester.runpytest_subprocess("-k", "0]")
+    assert passed.ret == 0 and "  idle-jobs-stay-idle (" in passed.stdout.str()
+    failed = pytester.runpytest_subprocess("-k", "1]")
+    failed.stdout.fnmatch_lines(["the mock did as production does:", "  idle-jobs-stay-idle: *"], consecutive=True)
+
+
 def test_a_handler_waits_for_the_test(pytester):
     pytester.makepyfile(START + """
 def test_it(scheduler0_mock):

@@ -41,7 +41,12 @@ extension Quirk {
     }
 
     /// Whether a run's summary names it when it is reproduced, because a passing test may not have noticed it.
-    var isAnnounced: Bool { [.harms, .refusedInProduction].contains(treatment) || self == .firstRunAtOnce }
+    var isAnnounced: Bool {
+        [.harms, .refusedInProduction].contains(treatment) || self == .firstRunAtOnce || losesRuns
+    }
+
+    /// Whether a request succeeds, and its job then does not run as the response shows.
+    package var losesRuns: Bool { self == .idleJobsStayIdle || self == .plannedRunStays }
 
     /// How the server's log and a failed test's report explain it when it is on.
     package var explanation: String { "\(name): \(facts.server)" }

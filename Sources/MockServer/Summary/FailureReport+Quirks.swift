@@ -2,9 +2,10 @@ import MockCore
 
 /// The lines about the quirks that the mock has reproduced. Only those that are likely to fail a test are explained.
 extension FailureReport {
-    /// The quirks of refusals, of a list that lacked a job, and of a task that was last read without its output.
+    /// The quirks of lost runs, of refusals, of a list that lacked a job, and of a task that was last read without its
+    /// output.
     private var suspects: [Quirk] {
-        var found: [Quirk] = []
+        var found = facts.triggeredQuirks.filter(\.losesRuns)
         var readTasks: Set<String> = []
         for request in requests.reversed() {
             for quirk in request.row.notes.quirks where !found.contains(quirk) {

@@ -123,7 +123,9 @@ struct Planner {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var inMock: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
             if onRealServer != documented, onRealServer == next || !api.quirks.contains(quirk) {
-                _ = api.isOnElseReport(quirk, "the real server runs the job first at \(onRealServer), here \(inMock)")
+                let other = api.quirks.contains(quirk) ? "although by its spec" : "here"
+                _ = api.isOnElseReport(
+                    quirk, "the real server runs the job first at \(onRealServer), \(other) \(inMock)")
             }
         }
         ScheduleWarnings(api: api).report(timetable(of: job), now: now)
