@@ -4,6 +4,8 @@ extension SecretFinder {
     /// The segments after which the mock's own URLs have a name or an ID that a reader needs.
     private static let ownSegments = ["/worlds/", "/__sink/", "/async-tasks/", "/scheduler/jobs/"]
 
+    private static let hookSegments = ["/hooks/", "/webhooks/", "/services/"]
+
     /// Takes a JWT, or a key with a well-known prefix.
     mutating func takeKey(_ word: Range<Int>) {
         guard SecretShape.isKey(text[word]) else { return }
@@ -18,6 +20,7 @@ extension SecretFinder {
         endOfPath = text.skipping(from: start) { !$0.isBlank && !$0.isOne(of: "?#\"'\\<>,)") }
         let path = ScannedText(text, start..<endOfPath)
         var separator = path.skipping(from: start) { !$0.isOne(of: "/") }
+        var isInHook = false
         while separator < path.end {
             let first = separator + 1
             separator = path.skipping(from: first) { !$0.isOne(of: "/;=") }
@@ -26,9 +29,9 @@ extension SecretFinder {
                 first - word.utf8.count >= start && path.string(first - word.utf8.count..<first).lowercased() == word
             }
             let isSession = path[first - 1].isOne(of: "=") && (follows("sessionid=") || follows("sessid="))
-            if isSession || SecretShape.isToken(path[segment]) && !Self.ownSegments.contains(where: follows) {
-                offer(segment, .segment)
-            }
+            isInHook = isInHook || Self.hookSegments.contains(where: follows)
+            let isToken = SecretShape.isToken(path[segment]) || isInHook && SecretShape.isTokenOfHook(path[segment])
+            if isSession || isToken && !Self.ownSegments.contains(where: follows) { offer(segment, .segment) }
         }
     }
     /// Takes what is between `-----BEGIN RSA PRIVATE KEY-----` and its end.

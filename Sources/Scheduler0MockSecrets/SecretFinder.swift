@@ -177,6 +177,17 @@ struct SecretFinder {
         let written = text[field.name]
         let word = EscapedText(written, field.isQuoted ? .backslash : .percent)?.bytes[...] ?? written
         let isInQuery = field.hasEqualsSign && text[field.start - 1].isOne(of: "?&")
-        return SecretName(word, isInQuery: isInQuery)
+        return SecretName(word, isInQuery: isInQuery) ?? (hasRandomKey(field, named: word) ? .doubtful : nil)
+    }
+
+    /// `STRIPE_KEY` is a secret and `sortKey` is none, and only their values tell them apart.
+    private func hasRandomKey(_ field: TextField, named word: ArraySlice<UInt8>) -> Bool {
+        guard SecretName.isKeyOfSomething(word) else { return false }
+        let start = text.skipping(from: field.end) { $0.isSpace || $0.isQuote }
+        let limit = min(text.end, start + 256)
+        let end = ScannedText(text, min(start, limit)..<limit).skipping(from: start) {
+            $0.beginsName || $0.isOne(of: "+*")
+        }
+        return start < end && SecretShape.isToken(text[start..<end])
     }
 }

@@ -102,6 +102,13 @@ package enum SecretName: Sendable {
         }
     }
 
+    /// Whether the last of several words is `key`. An idempotency key is random too, but a reader needs it.
+    static func isKeyOfSomething(_ name: ArraySlice<UInt8>) -> Bool {
+        guard name.count <= longestName, name.last?.isOne(of: "yY") == true else { return false }
+        let words = words(in: name)
+        return words.count > 1 && words.last == Word("key".utf8) && !words.contains(Word("idempotency".utf8))
+    }
+
     /// Whether a field of this name hides everything that is inside it.
     package static func hidesContents(_ name: some Collection<UInt8>) -> Bool {
         SecretName(name).map { $0 != .plural } ?? false

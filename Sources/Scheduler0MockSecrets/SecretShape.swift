@@ -39,6 +39,17 @@ package enum SecretShape {
         return odd.reduce(0) { $0 + $1.count } >= 10
     }
 
+    /// The rule for a segment after `hooks` and the like, where tokens are usual: a long one is a token, unless it is
+    /// plainly words or an order number.
+    static func isTokenOfHook(_ segment: ArraySlice<UInt8>) -> Bool {
+        guard segment.count >= shortestToken, !segment.contains(where: { $0.isOne(of: "{}$%") }) else { return false }
+        let parts = segment.split { !$0.isLetterOrDigit }.map(pieces)
+        let words = parts.joined().filter { $0[0].isLetter }
+        if words.count == 1, words[0].count <= 8 { return false }
+        let hasFewNumbers = parts.allSatisfy { $0.count { $0[0].isDigit } <= 1 }
+        return !(hasFewNumbers && words.allSatisfy { $0.count <= 15 } && canBeSpoken(words, lettersPerWord: 3.5))
+    }
+
     private static func withoutUUIDs(_ parts: [ArraySlice<UInt8>]) -> [ArraySlice<UInt8>] {
         var kept: [ArraySlice<UInt8>] = []
         for part in parts {
@@ -50,6 +61,13 @@ package enum SecretShape {
 
     /// Whether letters and digits are a word with a number, such as `INV2026`, or words, such as `oauth2callback`.
     private static func isWords(_ part: ArraySlice<UInt8>) -> Bool {
+        let pieces = pieces(of: part)
+        let words = pieces.filter { $0[0].isLetter }
+        return pieces.count <= 2 && words.joined().count <= 12 || canBeSpoken(words, lettersPerWord: 4)
+    }
+
+    /// The words and numbers of `sendInvoice2`, in lower case.
+    private static func pieces(of part: ArraySlice<UInt8>) -> [[UInt8]] {
         var pieces: [[UInt8]] = []
         var previous: UInt8?
         for byte in part {
@@ -58,13 +76,15 @@ package enum SecretShape {
             pieces[pieces.count - 1].append(byte | 0x20)
             previous = byte
         }
-        let words = pieces.filter { $0[0].isLetter }
-        let letters = Array(words.joined())
-        if pieces.count <= 2, letters.count <= 12 { return true }
+        return pieces
+    }
+
+    private static func canBeSpoken(_ words: [[UInt8]], lettersPerWord: Double) -> Bool {
         func isVowel(_ letter: UInt8) -> Bool { letter.isOne(of: "aeiouy") }
+        let letters = Array(words.joined())
         let isHexadecimal = letters.allSatisfy { $0 <= UInt8(ascii: "f") }
-        let canBeSpoken = words.allSatisfy { $0.split(whereSeparator: isVowel).allSatisfy { $0.count <= 4 } }
-        return !isHexadecimal && canBeSpoken && letters.count >= 4 * words.count
+        return !isHexadecimal && words.allSatisfy { $0.split(whereSeparator: isVowel).allSatisfy { $0.count <= 4 } }
+            && Double(letters.count) >= lettersPerWord * Double(words.count)
             && 10 * letters.count(where: isVowel) >= 3 * letters.count
     }
 

@@ -50,8 +50,9 @@ struct HARTests {
         #expect(report.findings.first?.violations.first?.pointer == "/data/0/id")
     }
 
-    @Test func base64IsRead() throws {
-        let content = #"{"mimeType":"application/json","encoding":"base64","text":"eyJkYXRhIjpbXX0="}"#
+    @Test(arguments: ["=", ""])
+    func base64IsRead(padding: String) throws {
+        let content = #"{"mimeType":"application/json","encoding":"base64","text":"eyJkYXRhIjpbXX0\#(padding)"}"#
         let report = try check(har(entry(content: content)))
         #expect(report.findings.first?.violations.first?.keyword == "required")
         let wrong = #"{"mimeType":"application/json","encoding":"base64","text":"***"}"#

@@ -1,4 +1,5 @@
 import ContractReport
+import SeededTesting
 import Testing
 
 struct SecretShapeTests {
@@ -20,6 +21,31 @@ struct SecretShapeTests {
     func aRouteStays(_ path: String) { #expect(SecretMask.masked(url: "https://h/\(path)") == "https://h/\(path)") }
 
     @Test(arguments: [
+        "sendAppointmentReminder", "scheduler0-daily-report-v2", "orders/ORD-2026-000000123456",
+        "subscription_renewal_reminder", "sendDailyReportV2ToCustomers",
+    ])
+    func wordsStayInThePathOfAHook(_ path: String) { aRouteStays("webhooks/\(path)") }
+
+    @Test(arguments: ["a...z", "a...z0...9", "a...zA...Z", "a...zA...Z0...9", "a...zA...Z0...9-..._", "a...f0...9"])
+    func atMostOneRandomTokenInAThousandStaysInThePathOfAHook(_ ranges: String) {
+        let bytes = Array(ranges.utf8)
+        let alphabet = stride(from: 0, to: bytes.count, by: 5).flatMap { place in
+            bytes[place] == UInt8(ascii: "-") ? Array("-_".utf8) : Array(bytes[place]...bytes[place + 4])
+        }
+        var generator = SeededGenerator(seed: 1)
+        let kept = (0..<2_000).count { index in
+            let token = (0..<20 + index % 13).compactMap { _ in alphabet.randomElement(using: &generator) }
+            return !SecretMask.masked(url: "https://h/hooks/a/\(String(decoding: token, as: UTF8.self))").hasSuffix(
+                "***")
+        }
+        #expect(kept <= 2)
+    }
+
+    @Test(arguments: [
+        (#"{"STRIPE_KEY":"k3Jd8Zq1Lm0Xv7Rt5Yb2Nc9W"}"#, #"{"STRIPE_KEY":"***"}"#),
+        ("sendgridKey: k3Jd8Zq1Lm0Xv7Rt5Yb2Nc9W", "sendgridKey: ***"),
+        (#"{"sortKey":"dateCreated"}"#, #"{"sortKey":"dateCreated"}"#),
+        ("idempotency_key=k3Jd8Zq1Lm0Xv7Rt5Yb2Nc9W", "idempotency_key=k3Jd8Zq1Lm0Xv7Rt5Yb2Nc9W"),
         ("http://h/a;jsessionid=AB12?v=1", "http://h/a;jsessionid=***?v=1"),
         (#"{"a":"eyJhbGciOiJub25lIn0.eyJzdWIiOiIxIn0.c2ln"}"#, #"{"a":"***"}"#),
         ("use sk_live_0123456789ab. Thanks", "use ***. Thanks"), ("id=AKIAIOSFODNN7EXAMPLE", "id=***"),

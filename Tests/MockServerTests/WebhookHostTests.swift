@@ -10,6 +10,16 @@ struct WebhookHostTests {
         try WebhookHosts(WebhookHosts.entries(in: list), implied: implied)
     }
 
+    @Test(arguments: [("orders", true), ("orders.dns.podman", true), ("orders.corp.example", false)])
+    func aNameWithoutADotIsJudgedByItsFullName(fullName: String, isAllowed: Bool) async throws {
+        let (orders, own) = (try #require(HTTPAddress("http://orders")), try #require(HTTPAddress("http://localhost")))
+        #expect(WebhookHosts().dependsOnFullName(of: orders.server, forwardingTo: nil))
+        #expect(!WebhookHosts().dependsOnFullName(of: orders.server, forwardingTo: orders.server))
+        #expect(try !hosts("orders").dependsOnFullName(of: orders.server, forwardingTo: nil))
+        #expect(WebhookHosts.isOfContainer(fullName: fullName) == isAllowed)
+        #expect(await own.server.fullName() == nil)
+    }
+
     @Test(arguments: [
         ("localhost", "http://localhost:3000/due", true),
         ("localhost", "http://App.Localhost./due", true),

@@ -40,6 +40,20 @@ import WireJSON
                 == "status: responses: expected one of 204, found 418 (#/paths/~1pets~1{petId}/delete/responses)")
     }
 
+    @Test func aMediaTypeMayBeAReference() throws {
+        let store = try document(
+            """
+            {"openapi": "3.2.0", "info": {"title": "t", "version": "1"},
+             "paths": {"/a": {"get": {"operationId": "a", "responses": {"200": {"description": "d",
+               "content": {"application/json": {"$ref": "#/components/mediaTypes/List"}}}}}}},
+             "components": {"mediaTypes": {"List": {"schema": {"type": "array"}}}}}
+            """)
+        let operation = try #require(store.operation(id: "a"))
+        let exchange = Exchange(
+            method: "GET", path: "/a", status: 200, responseHeaders: [Self.json], responseBody: .json("text"))
+        #expect(store.violations(of: exchange, for: operation).map(\.keyword) == ["type"])
+    }
+
     @Test func rangesAndDefaultCount() throws {
         let problem = ("Content-Type", "application/problem+json")
         #expect(try faults("listPets", 422, headers: [problem], body: .json(["title": "no"])) == [])

@@ -126,7 +126,7 @@ def test_it(scheduler0_mock, runs):
         fields = dict(project_id=123, modified_by="me", spec="0 0 9 * * *", status=status, start_date=start)
         scheduler0_mock.client().update_job("1", JobUpdateRequestBody(**fields))
         scheduler0_mock.advance(days=1)
-    assert len(scheduler0_mock.sink().received) == runs
+    assert len(scheduler0_mock.deliveries()) == runs
 """)
     passed = pytester.runpytest_subprocess("-k", "0]")
     assert passed.ret == 0 and "  idle-jobs-stay-idle (" in passed.stdout.str()

@@ -198,7 +198,8 @@ struct HARReader {
         switch encoding.json?.stringValue ?? "" {
         case "", "utf-8", "utf8": return .whole(Array(value.utf8))
         case "base64":
-            let lines = Data(value.utf8.filter { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") })
+            var lines = Data(value.utf8.filter { $0 != UInt8(ascii: "\n") && $0 != UInt8(ascii: "\r") })
+            lines += repeatElement(UInt8(ascii: "="), count: (4 - lines.count % 4) % 4)
             guard let bytes = Data(base64Encoded: lines) else { throw text.fault("invalid base64") }
             return .whole(Array(bytes))
         case let other: return .unread(reason: "unsupported encoding \(other)")

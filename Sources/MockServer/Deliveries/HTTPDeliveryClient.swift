@@ -77,9 +77,14 @@ struct HTTPDeliveryClient: Sendable {
     }
 
     /// Throws if the server may not connect to the host of `url`. Every webhook and every redirect passes here.
-    private func admit(_ url: String, of delivery: Delivery) throws(DeliveryRequest.RequestError) {
+    private func admit(_ url: String, of delivery: Delivery) async throws(DeliveryRequest.RequestError) {
         let target = delivery.isForwarded ? HTTPAddress(delivery.url)?.server : nil
-        guard let server = HTTPAddress(url)?.server, !hosts.includes(server, forwardingTo: target) else { return }
+        guard let server = HTTPAddress(url)?.server else { return }
+        if hosts.includes(server, forwardingTo: target) {
+            guard hosts.dependsOnFullName(of: server, forwardingTo: target), let name = await server.fullName(),
+                !WebhookHosts.isOfContainer(fullName: name)
+            else { return }
+        }
         noteUnlisted(UnlistedHost(name: server.canonicalHost))
         throw .unlisted(reason: hosts.refusal(of: server.canonicalHost))
     }
@@ -92,7 +97,7 @@ struct HTTPDeliveryClient: Sendable {
         let clock = WallClock()
         var request = DeliveryRequest(delivery)
         for _ in 0..<Self.redirectLimit {
-            try admit(request.url, of: delivery)
+            try await admit(request.url, of: delivery)
             var sent = HTTPClient.Request(
                 request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
                 reading: Self.reading)

@@ -44,6 +44,15 @@ package struct WebhookHosts: Sendable {
         return entries == nil && (server.isContainer || server.canonicalHost == target?.canonicalHost)
     }
 
+    /// Whether the server is included only as a container, although a search domain may complete its name.
+    func dependsOnFullName(of server: HTTPAddress.Server, forwardingTo target: HTTPAddress.Server?) -> Bool {
+        entries == nil && server.isContainer && !server.host.contains(".")
+            && server.canonicalHost != target?.canonicalHost && !patterns.contains { $0.covers(server) }
+    }
+
+    /// Compose leaves a service's name as it is, and Podman adds a domain of its own.
+    static func isOfContainer(fullName: String) -> Bool { !fullName.contains(".") || fullName.hasSuffix(".dns.podman") }
+
     /// Why a webhook for this host is not sent, and how to allow it.
     func refusal(of host: String) -> String {
         guard entries != nil else {

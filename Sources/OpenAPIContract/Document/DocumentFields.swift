@@ -9,7 +9,7 @@ enum DocumentFields {
     ]
     static let components: Set<String> = [
         "schemas", "responses", "parameters", "examples", "requestBodies", "headers", "securitySchemes", "links",
-        "callbacks", "pathItems",
+        "callbacks", "pathItems", "mediaTypes",
     ]
     static let methods = ["get", "put", "post", "delete", "options", "head", "patch", "trace"]
     static let pathItem: Set<String> = Set(methods).union(["$ref", "summary", "description", "servers", "parameters"])

@@ -63,7 +63,7 @@ extension DocumentReader {
             finding(.uncheckedMediaType, content.part, "parameters of type \(content.key) are not checked")
         }
         let isJSON = content.map { MediaTypeName($0.key).isJSON } ?? false
-        let contentSchema = isJSON ? content?.part["schema"] : nil
+        let contentSchema = isJSON ? content.flatMap { resolved($0.part) }?["schema"] : nil
         let described = content == nil ? part["schema"] : contentSchema
         let named = part.json["examples"]?.objectValue?.members.map { $0.value["value"] } ?? []
         return Parameter(
@@ -131,7 +131,7 @@ extension DocumentReader {
     private func content(_ part: DocumentPart?) -> [MediaType] {
         guard let part, isObject(part, "content") else { return [] }
         return part.ownMembers.compactMap { name, member in
-            guard isObject(member, "a media type") else { return nil }
+            guard isObject(member, "a media type"), let member = resolved(member) else { return nil }
             checkFields(of: member, DocumentFields.mediaType)
             let type = MediaTypeName(name)
             if let described = member["schema"], !type.isReadable, !isPlainString(described.json) {

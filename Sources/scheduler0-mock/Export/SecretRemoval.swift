@@ -26,9 +26,8 @@ struct SecretRemoval: Sendable {
         var known = KnownSecrets()
         let collector = SecretWalk { secret in
             let replacement = Double(secret.value) == nil ? Self.removed : "0"
-            if secret.isSecretAnywhere, !(keepsData && secret.form == .segment) {
-                known.add(secret.value, replacement: replacement)
-            }
+            // A token in a path is a guess, which must not spread to a field such as `orderId`.
+            if secret.isSecretAnywhere, secret.form != .segment { known.add(secret.value, replacement: replacement) }
             return nil
         }
         for row in rows { _ = collector.rewrite(row.serialized()) }
