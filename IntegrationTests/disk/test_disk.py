@@ -101,6 +101,19 @@ class DiskTests(unittest.TestCase):
         ballast.unlink()
         self.expect_each_run_once(days=1)
 
+    def test_a_full_disk_is_named_and_refuses_the_writes_of_a_named_world(self):
+        self.serve(on_small_disk=True)
+        jobs, job = "/worlds/mine/__admin/jobs", {"spec": "@yearly", "startDate": "2100-01-01", "data": "d" * 3000}
+        self.send("POST", jobs, job, 201)
+        ballast = self.disk / "ballast"
+        ballast.write_bytes(bytes(shutil.disk_usage(self.disk).free))
+        for path in [jobs, jobs, jobs, "/__admin/jobs", "/__admin/seed/reload"]:
+            self.assertIn("disk is full", self.send("POST", path, job if "jobs" in path else None, 503)["error"])
+        self.assertIn("disk is full", self.send("GET", "/__admin/health", status=503)["error"])
+        ballast.unlink()
+        self.send("GET", "/__admin/health")
+        self.assertEqual(self.send("GET", jobs)["total"], 2)
+
     def test_the_file_is_locked_while_a_webhook_is_on_its_way(self):
         self.serve(on_small_disk=False)
         other = sqlite3.connect(self.disk / "mock.db", isolation_level=None, check_same_thread=False)

@@ -2,7 +2,7 @@ package import CivilTime
 
 /// The only clock of a world. Callers pass in the wall-clock time, so the engine never reads the system clock.
 package struct WorldClock {
-    package enum Mode: Equatable {
+    package enum Mode: Equatable, Sendable {
         case real
         case frozen(Instant)
         /// The clock showed `from` when the wall clock showed `since`, and runs `rate` times as fast.

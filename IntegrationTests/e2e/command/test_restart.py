@@ -52,7 +52,7 @@ def test_an_edited_seed_and_an_emptied_log_are_explained(cli, tmp_path):
         assert refused.returncode == 2 and "a restart or a reset empties the log" in refused.stderr
         cli("reset", "--url", server.url, check=True)
         assert server.world().call("GET", "jobs")["total"] == 2
-    assert "has no effect: the database already has data; 'scheduler0-mock reset'" in server.log
+    assert "has no effect: the database already has data; 'scheduler0-mock reset --url " in server.log
 
 
 @pytest.mark.scheduler0_mock(accept_difference="unused")

@@ -25,7 +25,8 @@ EXEMPT = {
 }
 #: These are about the server or a test run, or they act on the history or an advance, as other tests show.
 LEFT_OUT = re.compile(
-    r"\w+ /__admin/(worlds|aliases|test|report|decoded|sweep|reset|seed|clock/(undo|redo))\b|delete /__admin/clock"
+    r"\w+ /__admin/(worlds|aliases|test|report|decoded|sweep|reset|seed|clock/(undo|redo|followers))\b"
+    r"|delete /__admin/clock"
 )
 SEED = {
     "extends": "quickstart",
@@ -96,3 +97,17 @@ def test_each_write_needs_force_unless_it_is_exempt(tmp_path):
             if not sent.ok or refused == (name in EXEMPT[prefix].split()):
                 wrong.append((prefix, name, sent.status_code, sent.text[:150], undo.get("error")))
     assert not wrong, "\n".join(map(str, wrong))
+
+
+def test_a_write_on_a_route_that_no_document_has_needs_force_too():
+    operator = {"auth": ("username", "password"), "headers": {"X-Peer": "cmd", "X-Account-ID": "123"}}
+    with Server(api_level="1.2", now="2026-01-01") as server:
+        world = server.world()
+        for method, path, body in [
+            ("POST", "/api/v1/internal/accounts/123/credit", {"amount_usd": 5}),
+            ("PUT", "/api/v1/accounts/123/prompt-count", {"count": 5}),
+        ]:
+            world.call("POST", "clock/advance?undoable=true", {"by": "1h"})
+            sent = api(world, method, path, body, **operator)
+            assert sent.ok, sent.text
+            assert f"{method} {path}" in world.call("POST", "clock/undo", {}, taken=(412,))["error"]

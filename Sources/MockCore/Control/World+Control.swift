@@ -77,10 +77,11 @@ extension World {
             engine.catchUp()
             return answer
         } catch {
+            let isOfStore = (error as? DatabaseError)?.isBusy == false
             var error = error as? ControlError ?? Self.controlError(error)
             // Paths in the hint get this world's prefix, so that they work when pasted.
             error.hint = error.hint.replacing("/__admin/", with: "\(basePath)/__admin/")
-            if error.status == 500 { engine.failures.append(error.error) }
+            if error.status == 500 || isOfStore { engine.failures.append(error.error) }
             return .response(error.response)
         }
     }

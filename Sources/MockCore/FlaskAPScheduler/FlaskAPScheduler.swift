@@ -110,7 +110,8 @@ final class FlaskAPScheduler {
             do { try engine.store.access(reload) } catch {
                 engine.failures.append("cannot reload the scheduler's state: \(error)")
             }
-            let body: JSON = ["error_message": .string("internal error: \(type(of: error))")]
+            let message = (error as? DatabaseError)?.storageProblem ?? "internal error: \(type(of: error))"
+            let body: JSON = ["error_message": .string(message)]
             return engine.result(ofFailure: error, .flask(body, status: 500))
         }
     }

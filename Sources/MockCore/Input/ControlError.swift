@@ -41,14 +41,14 @@ public struct ControlError: Error, Hashable, Sendable {
         ControlError(status: 404, error: "\(what) does not exist", hint: hint)
     }
 
-    /// Wraps an internal error of the mock as a 500, and a locked database as a 503.
+    /// Wraps an internal error of the mock as a 500, and a locked, full or lost database as a 503.
     package static func ours(_ error: any Error) -> ControlError {
-        if (error as? DatabaseError)?.isBusy == true {
-            return ControlError(
-                status: 503, error: "the database is locked by another program",
-                hint: "nothing was changed; end that program's transaction, and try again")
+        guard let failure = error as? DatabaseError, let problem = failure.storageProblem else {
+            return ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
         }
-        return ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
+        let remedy = failure.isBusy ? "end that program's transaction" : "free some space"
+        let hint = failure.isLostFile ? "nothing was changed" : "nothing was changed; \(remedy), and try again"
+        return ControlError(status: 503, error: problem, hint: hint)
     }
 
     public var response: HTTPResponse {

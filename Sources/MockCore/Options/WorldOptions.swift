@@ -85,7 +85,9 @@ public struct WorldOptions: Sendable {
     /// Host and port of this server, for the health check.
     public var address = "127.0.0.1:7070"
     /// Base URL of this world, for the built-in sinks: `http://127.0.0.1:7070`.
-    public var baseURL = "http://127.0.0.1:7070"
+    public var baseURL = Self.usualBaseURL
+    /// Where `serve` listens, and where the commands look for it, unless they are told otherwise.
+    package static let usualBaseURL = "http://127.0.0.1:7070"
     /// The folder that `/cluster/backup` writes to.
     public var backupDirectory = "backups"
     /// The settings that are merged with a seed's own when it is loaded.

@@ -1,8 +1,8 @@
 import CivilTime
-import WireJSON
+package import WireJSON
 
 /// Converts the clock to and from JSON, such as `{"mode": "frozen", "now": "2026-01-01T00:00:00Z"}`.
-enum ClockState {
+package enum ClockState {
     /// Reads a clock setting. Without `now`, a frozen or ticking clock starts at the world's current time.
     static func mode(_ setting: ControlValues, of clock: WorldClock) -> WorldClock.Mode {
         let now = setting.instant("now") ?? clock.latest
@@ -14,7 +14,7 @@ enum ClockState {
     }
 
     /// The clock in a state document. A real clock has no `now`.
-    static func json(_ clock: WorldClock) -> JSON {
+    package static func json(_ clock: WorldClock) -> JSON {
         switch clock.mode {
         case .real: ["mode": "real"]
         case .frozen(let instant): ["mode": "frozen", "now": .string(instant.rfc3339())]

@@ -27,17 +27,20 @@ extension World {
         noteSeeded()
     }
 
+    func isEmpty(_ db: Database) throws -> Bool { try engine.value("created_at", db) == nil }
+
     /// Resumes the world from its store, or loads the seed if the store is new.
     func open(wall: Instant) throws {
         let isNew = try engine.store.access { db in
-            let isNew = try engine.value("created_at", db) == nil
+            let isNew = try isEmpty(db)
             if isNew {
                 try loadSeed(db, clock: nil)
             } else {
                 try reload(db)
                 try resume(db)
             }
-            shared.hints += IgnoredOptions(world: self, isResumed: !isNew).warnings
+            let unchanged = isNew ? [] : try unchangedOptions(db)
+            shared.hints += IgnoredOptions(world: self, isResumed: !isNew, unchanged: unchanged).warnings
             try checkForwardPath(db)
             return isNew
         }
@@ -106,6 +109,7 @@ extension World {
             if clock != nil { seed["clock"] = nil }
             try loadSeed(.json(seed), file: seedName, db)
             try switchOn(standing: options.faults, db)
+            try keepOptions(db)
         }
     }
 
@@ -134,7 +138,7 @@ extension World {
 
     private static let quickstart = Result { try JSON.parse(Embedded.quickstart) }
 
-    private func seedDocument() throws -> JSON {
+    func seedDocument() throws -> JSON {
         switch options.seed {
         case .quickstart: try Self.quickstart.get()
         case .empty: Accounts.systemSeed
@@ -185,12 +189,12 @@ extension World {
         let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)
         if !faults.isEmpty {
             shared.hints.append(
-                "resumed with active faults: \(faults.joined(separator: ", ")); 'scheduler0-mock faults off' ends them")
+                "resumed with active faults: \(faults.joined(separator: ", ")); \(suggested("faults off")) ends them")
         }
         guard !engine.clock.isFrozen else {
             return shared.hints.append(
                 "resumed with the clock frozen at \(engine.clock.latest); no job runs until "
-                    + "'scheduler0-mock advance' or 'scheduler0-mock clock real'")
+                    + "\(suggested("advance --next")) or \(suggested("clock real"))")
         }
         try engine.transaction(db) { try Planner(api: scheduler0, db: db).skipMissedTicks() }
     }

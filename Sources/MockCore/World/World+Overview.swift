@@ -18,6 +18,8 @@ extension World {
         }
     }
 
+    package var clockSetting: WorldClock.Mode { engine.clock.mode }
+
     /// When the next run of any job is due.
     package var nextRun: Instant? { engine.readForHint("the next run") { db in try engine.agenda.firstRun(db)?.at } }
 

@@ -1,7 +1,7 @@
 import OpenAPIContract
 import WireJSON
 
-/// Notes each write for an undo. Every operation but a GET is a write, unless it is listed here.
+/// Notes each write for an undo. Every request but a GET is a write, unless its operation is listed here.
 extension World {
     /// The classifications, a calculation that stores nothing, and a worker's report.
     private static let exemptFromAPIs: Set = [
@@ -17,13 +17,15 @@ extension World {
 
     /// Calls `serve`, and notes the request if it is a write that succeeds. A fault may yet replace the response.
     func notingWrite(_ request: APIRequest, _ serve: () -> HandlerResult) -> HandlerResult {
-        guard history.notesWrites, let operation = request.operation, operation.method != "GET",
-            !Self.exemptFromAPIs.contains(operation.id)
+        guard history.notesWrites, !["GET", "HEAD", "OPTIONS"].contains(request.call.method),
+            !Self.exemptFromAPIs.contains(request.operation?.id ?? "")
         else { return serve() }
         let isCommandRunning = isAdvancing || standsForDeliveries || awaitedWebhooks > 0
         let result = serve()
         switch result {
-        case .response(let response) where response.status >= 400: break
+        case .response(let response) where response.status >= 300: break
+        // The operation of an old path is known only now.
+        case .response(let response) where Self.exemptFromAPIs.contains(response.operationID ?? ""): break
         case .wait: break
         default:
             let isOfUser = !isCommandRunning || request.call.header("X-Mock-Viewer") != nil
@@ -43,6 +45,17 @@ extension World {
 }
 
 extension ControlCall {
+    private static let storingNothing: Set = [
+        "endAdvance", "readSentence", "setForwarding", "endForwarding", "forgetRequests",
+    ]
+
+    /// Whether it may change what `--database` keeps.
+    package var changesStoredData: Bool {
+        operation.method != "GET" && !body.flag("dryRun") && !Self.storingNothing.contains(operation.id)
+    }
+
+    var changesSnapshots: Bool { ["saveSnapshot", "forgetSnapshot"].contains(operation.id) }
+
     /// The path after `/__admin`.
     package var path: String {
         (parameters.json.objectValue ?? [:]).reduce(operation.pathTemplate) { path, parameter in

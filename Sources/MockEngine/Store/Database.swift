@@ -15,6 +15,8 @@ package final class Database {
     var refusesWrites = false
     /// Whether the file has a write-ahead log, which some file systems do not support.
     var hasLog = false
+    /// This is nil unless the file is tied to a worlds file.
+    var stamp: Stamp?
 
     /// Opens the file at `path`. With write access, a missing file is created.
     package convenience init(path: String, _ access: Access = .readWrite) throws {
@@ -73,8 +75,10 @@ package final class Database {
         guard code == SQLITE_OK else { throw failure(code, sql) }
     }
 
-    /// Replaces the contents of `target` with a copy of this database.
-    package func copy(to target: Database) throws {
+    /// Replaces the contents of `target` with a copy of this database. The target keeps its stamp.
+    package func copy(to target: Database) throws { try (target.stamp.map(stamped) ?? self).copyPages(to: target) }
+
+    private func copyPages(to target: Database) throws {
         guard let backup = sqlite3_backup_init(target.connection, "main", connection, "main") else {
             throw target.failure(sqlite3_extended_errcode(target.connection), nil)
         }
@@ -111,6 +115,17 @@ package struct DatabaseError: Error, CustomStringConvertible {
 
     /// Whether another connection has locked the file.
     package var isBusy: Bool { code & 0xff == SQLITE_BUSY }
+
+    /// What is wrong with the file or its disk, in the user's words. It is nil if the error is the mock's own.
+    package var storageProblem: String? {
+        if isLostFile { return message }
+        switch code & 0xff {
+        case SQLITE_BUSY: return "the database is locked by another program"
+        case SQLITE_FULL: return "the database's disk is full"
+        case SQLITE_IOERR: return "the database's disk is full or has failed"
+        default: return nil
+        }
+    }
 
     package enum Cause { case missingReference, notUnique, other }
 

@@ -19,33 +19,35 @@ package final class WorldsFile: Sendable {
         let pageCount: Int
     }
 
-    private static let format: Int64 = 1
-    private static let tables = """
-        CREATE TABLE worlds (name TEXT PRIMARY KEY, is_running INTEGER NOT NULL, history TEXT NOT NULL);
-        CREATE TABLE pages (
-            world TEXT NOT NULL, image TEXT NOT NULL, number INTEGER NOT NULL, head INTEGER NOT NULL,
-            bytes BLOB NOT NULL, PRIMARY KEY (world, image, number)
-        );
-        PRAGMA user_version = \(format);
-        """
-
     package let path: String
-    private let connection = Mutex<Connection?>(nil)
+    /// Tells the user what has become of a file, even if the start then fails.
+    let warn: @Sendable (String) -> Void
+    private let state = Mutex(State())
 
-    /// Any thread may use it while it holds the lock.
-    private struct Connection: Sendable {
-        nonisolated(unsafe) let db: Database
+    private struct State: Sendable {
+        /// Any thread may use it while it holds the lock.
+        nonisolated(unsafe) var db: Database?
+        var stampNumber: Int64 = 0
+        var failedWorlds: Set<String> = []
     }
 
-    /// Call this before the database is opened. If that is new, what an earlier one has left beside it is deleted.
-    package init(beside database: String) {
+    package init(beside database: String, warn: @escaping @Sendable (String) -> Void) {
         let resolved = realpath(database, nil)
         defer { free(resolved) }
         path = (resolved.map { String(cString: $0) } ?? database) + "-worlds"
-        var file = stat()
-        guard stat(database, &file) != 0 || file.st_size == 0 else { return }
-        for suffix in ["-wal", "-shm", "-journal", ""] { unlink(path + suffix) }
+        self.warn = warn
     }
+
+    /// Whether the file exists and is in use.
+    package var isOpen: Bool { state.withLock { $0.db != nil } }
+
+    /// The worlds whose last write has failed.
+    package var failedWorlds: Set<String> { state.withLock { $0.failedWorlds } }
+
+    func use(stampNumber: Int64) { state.withLock { $0.stampNumber = stampNumber } }
+
+    /// Throws if the file is locked or gone.
+    package func checkWritable() throws { try access { db in try db.transaction {} } }
 
     /// The names of the stored worlds, each with whether it has a job that will run by itself.
     package func worlds() throws -> [(name: String, isRunning: Bool)] {
@@ -79,6 +81,8 @@ package final class WorldsFile: Sendable {
     )
         throws
     {
+        var isWritten = false
+        defer { state.withLock { _ = isWritten ? $0.failedWorlds.remove(world) : $0.failedWorlds.update(with: world) } }
         try access(creating: true) { db in
             try db.transaction {
                 try db.run("INSERT OR REPLACE INTO worlds VALUES (?, ?, ?)", [world, isRunning, history])
@@ -95,6 +99,7 @@ package final class WorldsFile: Sendable {
                 }
             }
         }
+        isWritten = true
     }
 
     package func remove(_ world: String) throws {
@@ -107,39 +112,17 @@ package final class WorldsFile: Sendable {
     }
 
     /// Moves the write-ahead log into the file, and closes it.
-    package func close() { connection.withLock { $0 = nil } }
+    package func close() { state.withLock { $0.db = nil } }
 
     /// Returns nil if there is no file and none is to be created.
     @discardableResult
-    private func access<Value: Sendable>(creating: Bool = false, _ body: (Database) throws -> Value) throws -> Value? {
-        try connection.withLock { [path] connection in
+    func access<Value: Sendable>(creating: Bool = false, _ body: (Database) throws -> Value) throws -> Value? {
+        try state.withLock { [path] state in
             var file = stat()
-            if connection == nil, creating || stat(path, &file) == 0 {
-                connection = Connection(db: try Self.open(path))
+            if state.db == nil, creating || stat(path, &file) == 0 {
+                state.db = try Self.open(path, stamp: state.stampNumber)
             }
-            guard let db = connection?.db else { return nil }
-            return try body(db)
-        }
-    }
-
-    private static func open(_ path: String) throws -> Database {
-        do {
-            try DataFile.check(path: path)
-            DataFile.createIfMissing(path: path)
-            let db = try Database(path: path)
-            try db.script("PRAGMA auto_vacuum = FULL")
-            let version = try db.count("PRAGMA user_version")
-            if version > format { throw DataFile.Rejection.newerVersion }
-            if version == 0, try db.count("SELECT COUNT(*) FROM sqlite_master") > 0 {
-                throw DataFile.Rejection.anotherProgram
-            }
-            try db.useLog()
-            if version == 0 { try db.transaction { try db.script(tables) } }
-            db.refuseCommitsToLostFile()
-            db.wait(milliseconds: 100)
-            return db
-        } catch {
-            throw DatabaseError(code: SQLITE_CORRUPT, message: "\(path): \(Store.reason(error))")
+            return try state.db.map(body)
         }
     }
 }

@@ -80,6 +80,7 @@ actor WorldActor {
         defer { if closesGate { gate.callsInProgress -= 1 } }
         beginTurn()
         guard properties.isObserved else { return await handler(self) }
+        if let refusal = world.errorBeforeStoring(call) { return refusal.response }
         if properties.movesClock, properties.isRecorded, !call.body.flag("dryRun") { world.revealNewJobs() }
         let changesHandler = properties.effect == .setsForwarding && !webhooks.held.isEmpty
         let waitsForWebhooks = properties.movesClock || changesHandler || call.parameters.has("atLeast")
@@ -95,7 +96,7 @@ actor WorldActor {
         let response = hooks.finish(input, handled, in: turn)
         guard call.operation.method != "GET", response.status < 400 else { return response }
         if properties.effect == .resets { hooks.didReset(in: turn) }
-        return world.errorWhileUnstored()?.response ?? response
+        return world.errorWhileUnstored(for: call)?.response ?? response
     }
 
     /// Handles a request to a built-in sink.

@@ -1,3 +1,4 @@
+import MockCore
 import OpenAPIContract
 
 /// The name of a world. So that test names fit, it may be any 1 to 200 characters except `/` and control characters,
@@ -38,8 +39,7 @@ struct WorldName: Hashable, Sendable, Comparable, CustomStringConvertible {
     /// The folder of this world's files. A long name is cut, since no file system takes more than 255 bytes.
     var folder: String { basePath.utf8.count <= 200 ? basePath : "\(basePath.prefix(180))-\(number)" }
 
-    /// The name's FNV-1a hash. Unlike `hashValue`, it is the same in every process.
-    var number: UInt64 { text.utf8.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 } }
+    var number: UInt64 { text.utf8.stableHash }
 
     var description: String { text }
 

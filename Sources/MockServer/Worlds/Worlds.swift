@@ -52,6 +52,9 @@ final class Worlds: Sendable {
         var isStopped = false
         /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
         var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
+
+        /// The name of an unread world as the file has it, which may be another Unicode form.
+        func stored(_ name: WorldName) -> WorldName? { unread.index(forKey: name).map { unread[$0].key } }
     }
 
     /// Whether the seed loads as quickly as an ordinary request is handled. If so, it is loaded on the caller's thread,
@@ -59,7 +62,7 @@ final class Worlds: Sendable {
     let loadsSeedQuickly: Bool
     let unnamedTests = UnnamedTests()
     private let recipe: Recipe
-    private let file: WorldsFile?
+    let file: WorldsFile?
     private let registry = Mutex(Registry())
     private let givesMemoryBack = Atomic(false)
 
@@ -67,7 +70,7 @@ final class Worlds: Sendable {
     init(_ recipe: Recipe) throws {
         self.recipe = recipe
         loadsSeedQuickly = recipe.options.seed.isSmall
-        file = recipe.databasePath.map(WorldsFile.init(beside:))
+        file = recipe.databasePath.map { WorldsFile(beside: $0) { recipe.logger.warning("\($0)") } }
         let world = try Self.make(.default, recipe, file: file)
         let stored = try file?.worlds() ?? []
         registry.withLock { registry in
@@ -156,6 +159,7 @@ final class Worlds: Sendable {
             if registry.closed.recent.contains(name.number) || registry.closed.older.contains(name.number) {
                 throw .testEnded(name)
             }
+            let name = registry.stored(name) ?? name
             let isStored = registry.unread.removeValue(forKey: name) != nil
             guard isStored || registry.places.count + registry.unread.count <= recipe.limit else {
                 throw .tooMany(limit: recipe.limit)
@@ -170,7 +174,8 @@ final class Worlds: Sendable {
         ServedWorld, WorldProblem
     > {
         // A stored world that cannot be read is never replaced by a new one.
-        let isStored = registry.withLock { $0.unread[name] != nil }
+        let stored = registry.withLock { $0.stored(name) }
+        let (name, isStored) = (stored ?? name, stored != nil)
         let file = isStored || !isForTest && !name.isOfContractSuite ? file : nil
         return Result { try Self.make(name, recipe, file: file, awaitsSeed: awaitsSeed && !isStored) }.mapError {
             .cannotMake(name, "\($0)")
@@ -202,15 +207,15 @@ final class Worlds: Sendable {
     /// Returns whether it was in the file alone. The name is still taken meanwhile, so no new world reads the old rows.
     private func removeFromFile(_ name: WorldName) async throws(WorldProblem) -> Bool {
         guard let file else { return false }
-        let (place, isUnread) = registry.withLock { ($0.places[name], $0.unread[name] != nil) }
+        let (place, unread) = registry.withLock { ($0.places[name], $0.stored(name)) }
         do {
-            if isUnread { try file.remove(name.text) }
+            if let unread { try file.remove(unread.text) }
             try await (try? place?.finished())?.withTurn { try $0.world.removeFromFile() }
         } catch {
             throw .cannotDelete(name, "\(file.path): \(error)")
         }
         registry.withLock { $0.unread[name] = nil }
-        return isUnread
+        return unread != nil
     }
 
     /// Drops a test's world. A late request gets an error instead of creating it again.
@@ -253,12 +258,6 @@ final class Worlds: Sendable {
         for place in places { await place.world?.actor.stop(with: AdminProblem.stopping.response, isDeleted: false) }
     }
 
-    /// The response of the server's own health checks, if it can store no write.
-    func failedHealthCheck() async -> HTTPResponse? {
-        guard recipe.databasePath != nil, let world = find(.default) else { return nil }
-        return await world.withTurn { $0.world.hasLostDatabase } ? AdminProblem.lostDatabase.response : nil
-    }
-
     /// Called after the last request, so that the files are complete without their write-ahead logs.
     func closeDatabase() async {
         let places = registry.withLock { file == nil ? $0.places.filter { $0.key == .default } : $0.places }
@@ -271,6 +270,7 @@ final class Worlds: Sendable {
             }
             await world.withTurn { $0.world.storeChanges() }
         }
+        await find(.default)?.withTurn { $0.world.renewStamp() }
         file?.close()
         do { try await find(.default)?.withTurn { try $0.world.closeDatabase() } } catch {
             if (error as? DatabaseError)?.isLostFile == true { return recipe.logger.error("\(error)") }

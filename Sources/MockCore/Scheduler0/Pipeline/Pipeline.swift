@@ -79,7 +79,7 @@ extension Scheduler0 {
             response.notes.hint = problem.advice.flatMap { hint($0, sent.call) }
             return .response(response)
         } catch {
-            let message = "internal error: \(Self.summary(of: error))"
+            let message = (error as? DatabaseError)?.storageProblem ?? "internal error: \(Self.summary(of: error))"
             return engine.result(ofFailure: error, .failure(.string(message), status: 500))
         }
     }
