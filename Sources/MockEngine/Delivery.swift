@@ -21,6 +21,8 @@ package struct Delivery: Sendable, Identifiable {
     package static let urgentHeader = "X-Mock-Urgent"
     /// Whether its receiver runs in the test's process. Such webhooks are sent one at a time.
     package var isInProcess = false
+    /// Whether it is sent one at a time too, because a move of the clock has brought it to the application.
+    package var waitsItsTurn = false
     /// Whether it goes to a target of `deliver_to`.
     package var isForHandler = false
     /// Whether it would have gone to such a target if `deliver_to` had been given a path.

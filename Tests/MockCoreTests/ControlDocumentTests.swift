@@ -7,8 +7,10 @@ import WireJSON
 @Suite struct ControlDocumentTests {
     /// MockServer handles the operations with these tags, so they cannot be tested here.
     private static let tagsOfTheServer: [JSON] = ["Server", "Logs", "Sweep"]
-    /// These need a server: for a second caller, to read a file, or to mask secrets.
-    private static let operationsOfTheServer = ["endAdvance", "reloadSeed", "getForwarding"]
+    /// These need a server: for another caller, to read a file, or to mask secrets.
+    private static let operationsOfTheServer = [
+        "endAdvance", "reloadSeed", "getForwarding", "getClockFollowers", "followClock",
+    ]
 
     @Test func theDocumentParsesWithoutFindings() throws {
         let document = try OpenAPIDocument(parsing: ControlDocument.builtIn.bytes)

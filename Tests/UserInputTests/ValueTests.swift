@@ -19,6 +19,18 @@ struct ValueTests {
     @Test(arguments: ["", "7", "d", "-1h", "1h-1m", "1h0", "1M", "P1M", "1y", "99999999999d99999999999d"])
     func invalidDurationsAreRejected(_ text: String) { #expect(Span(input: text) == nil) }
 
+    @Test(arguments: [
+        ("1mo", 1, Span.zero), ("2months", 2, .zero), ("1y6mo", 18, .zero), ("1y 1month 2d", 13, .days(2)),
+        ("1y5m", 12, .minutes(5)), ("5m", 0, .minutes(5)), ("P7D", 0, .days(7)),
+    ])
+    func anAdvanceMayHaveYearsAndMonths(_ text: String, months: Int, rest: Span) {
+        let span = CalendarSpan(input: text)
+        #expect(span?.months == months && span?.rest == rest)
+    }
+
+    @Test(arguments: ["", "mo", "1.5y", "-1mo", "6mo1y", "1d1mo", "1mo1mo", "1y1", "10001y", "99999999999mo", "P1M"])
+    func invalidCalendarDurationsAreRejected(_ text: String) { #expect(CalendarSpan(input: text) == nil) }
+
     @Test(arguments: ["", "/", "/api/v1", "/api/v1/"])
     func baseURLsAreNormalised(_ suffix: String) throws {
         #expect(try BaseURL("HTTP://me:hush@Host:7070/worlds/A" + suffix).root == "http://host:7070/worlds/A")

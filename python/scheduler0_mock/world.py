@@ -158,7 +158,7 @@ class World:
     ) -> Advance:
         """Runs everything that falls due, each at its own instant, and answers when all has settled.
 
-        How far: `days=7, hours=1` (as `timedelta` has them, or one), `"7d"`, `to=` an instant, or `next=3`: to the third instant
+        How far: `days=7, hours=1` (as `timedelta` has them, or one), `"7d"` or `"1mo"`, `to=` an instant, or `next=3`: to the third instant
         from now at which a job runs. A dry run moves nothing and tells what would run.
 
         With `wait_for_workers`, the clock stays at each run of a local executor until its result is reported, for at most
@@ -168,7 +168,7 @@ class World:
             to, by = None, {"by": to}
         if (to is not None) + (next is not None) + bool(by) != 1 or isinstance(to, (int, float)):
             raise TypeError("advance() takes one of: a duration such as days=7, to=, next=")
-        duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else _duration("advance", by, "; to= moves to a date") if by else None
+        duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else _duration("advance", by, '; to= moves to a date, and advance("1mo") by the calendar') if by else None
         instant = None if to is None or isinstance(to, timedelta) else rfc3339(to)
         body = members({"by": duration, "to": instant, "next": next, "dry_run": dry_run})
         if wait_for_workers:

@@ -49,7 +49,7 @@ def test_totals_add_up_while_a_run_is_retried(scheduler0_mock, command, profile,
     load(scheduler0_mock, [{"startDate": "+1h", "executorId": 2, "retryMax": 2}], [500, 500, last])
     for _ in range(2):
         _, row, line = command("advance", "--next").splitlines()
-        assert re.search(r" 1 +1 retrying \(.*500\)$", row)
+        assert re.search(r" 1 +1 retrying \(.*answered 500: .*\)$", row)
         assert line.endswith(": 1 run, 0 succeeded, 0 failed, 1 retrying.")
     _, row, _, line = command("advance", "--next").splitlines()
     assert ("1 failed" if last == 500 else "success") in row and line.endswith(f": 1 run, {totals}.")

@@ -153,10 +153,10 @@ def test_commands_take_world_token_and_json_options_and_explain_errors(cli):
         url = ["--url", server.url]
         assert "--admin-token" in cli("jobs", *url).stderr
         options = [*url, "--admin-token", "t", "--world", "a", "--json"]
-        assert "did not exist" in cli("jobs", *options).stderr
+        assert "did not exist" in cli("reset", *options).stderr
         for command, words in [
             ("advance soon", "soon"), ("advance 1h --next", "one of"), ("run 9", "job 9"),
-            ("run 9", "'scheduler0-mock jobs' lists"), ("faults on statu", "'scheduler0-mock faults' lists"),
+            ("run 9", "'scheduler0-mock jobs --url "), ("faults on statu", "'scheduler0-mock faults' lists"),
             ("faults on statu", "status"),
             ("faults on status 503", "key=value"), ("faults on status times=1 times=2", "twice"),
         ]:

@@ -35,7 +35,8 @@ def test_tables_fit(scheduler0_mock, program, cli, width):
     others = [line for name in ("jobs", "status") for line in on_terminal([program, name, *url], width)]
     tables = before + [line for line in advance if not line.startswith("Advanc")] + others
     lists = [line for name in ("routes", "faults", "differences") for line in on_terminal([program, name], width)]
-    assert max(map(columns, tables + lists)) <= width
+    # A suggested command stays on one line, so that it can be pasted.
+    assert max(columns(line) for line in tables + lists if not line.startswith("'scheduler0-mock ")) <= width
 
     header, *piped = cli("jobs", *url).stdout.splitlines()
     assert len(piped) == 300 and "2026-01-06T14:30:00Z success" in piped[0]

@@ -26,10 +26,10 @@ def app():
     def respond(request):
         server.bodies.append(json.loads(request.body))
         server.work()
-        request.reply(server.status)
+        request.reply(server.status, server.reason)
 
     with receiver(respond) as server:
-        server.bodies, server.status, server.work = [], 200, lambda: None
+        server.bodies, server.status, server.reason, server.work = [], 200, b"", lambda: None
         yield server
 
 
@@ -62,7 +62,7 @@ def test_the_guides_transcript(cli, app):
     page = (ROOT / "docs/local-development.md").read_text().replace("http://localhost:3000", app.url)
     steps = re.findall(r"^\$ scheduler0-mock (.*)\n((?:[^$`].*\n)*)", page, re.MULTILINE)
     assert len(steps) >= 3
-    app.status = 500
+    app.status, app.reason = 500, b"no such user"
     with Server(now=NOW, forward_to=app.url, forward_path="/hooks/due") as server:
         server.world().call("POST", "jobs", {"spec": "0 0 9 * * *", "data": "daily report"})
         app.work = lambda: api(server.world(), "POST", "/api/v1/jobs", [{**JOB, "spec": "@yearly"}])
@@ -71,7 +71,7 @@ def test_the_guides_transcript(cli, app):
             if "fixed" in comment:
                 app.status = 200
             done = cli(*command.split(), "--url", server.url)
-            assert (done.stdout + done.stderr).split() == expected.split()
+            assert (done.stdout + done.stderr).replace(f" --url {server.url}", "").split() == expected.split()
 
 
 @pytest.mark.parametrize("database", [None, "dev.db"])
@@ -94,10 +94,10 @@ def test_the_same_webhooks_come_again_and_all_of_it_replays(start, app, cli, tmp
 def test_all_lets_the_clock_run_as_if_nobody_had_advanced(start, between):
     _, world, run = start()
     before = plans(world)
-    assert "'scheduler0-mock undo'" in run("advance 1d")
+    assert f"'scheduler0-mock undo --url {world.url}'" in run("advance 1d")
     run("advance 2h")
     for line in between:
-        assert "'scheduler0-mock undo --all'" in run(line)
+        assert f"'scheduler0-mock undo --all --url {world.url}'" in run(line)
     assert "(real)" in run("undo --all")
     assert plans(world) == before
 
@@ -396,6 +396,7 @@ def test_an_undo_after_a_restart_does_not_let_save_replace_a_recording_with_an_e
 def test_a_hint_names_the_chosen_world(start, app):
     _, _, run = start()
     app.status = 500
+    run("reset --world demo")
     hints = re.findall(r"'scheduler0-mock (.*?)'", run("advance 3h --world demo") + run("clock real --world demo"))
     assert len(hints) == 4 and all(hint.endswith(" --world demo") for hint in hints)
 

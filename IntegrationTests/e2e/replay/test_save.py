@@ -108,7 +108,7 @@ def test_a_database_over_the_limit_is_named_with_the_remedy(cli, tmp_path, save)
     database.close()
     with Server(database=tmp_path / "dev.db") as server:
         said = cli("save", "bug.json", "--url", server.url).stderr
-        assert "larger than 64 MiB. 'scheduler0-mock reset'" in said
+        assert "larger than 64 MiB. 'scheduler0-mock reset --url " in said
         assert "incomplete" in cli("replay", "bug.json").stderr
         (tmp_path / "bug.json").write_text("an earlier recording")
         refused = cli("save", "bug.json", "--url", server.url)
@@ -257,7 +257,7 @@ def test_a_misspelt_world_or_file_replaces_nothing(cli, tmp_path):
             before = (tmp_path / file).read_bytes()
             result = cli("save", file, "--world", world, "--url", server.url)
             assert (result.returncode, reason in result.stderr, (tmp_path / file).read_bytes()) == (2, True, before)
-        assert cli("save", "new.json", "--world", "typo", "--url", server.url).returncode == 0
+        assert cli("save", "new.json", "--url", server.url).returncode == 0
 
 
 @pytest.mark.parametrize("option, text", [("seed_file", '{"jobs": []}'), ("profile_file", '{"profile": "server"}')])

@@ -1,4 +1,5 @@
 package import CivilTime
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Tells the server what to do after one step of an advance.
@@ -59,14 +60,13 @@ extension World {
     private func target(_ body: ControlValues) throws -> Instant {
         let now = engine.clock.latest
         let target: Instant
-        let months = body.number("months").map { now.adding(months: Int($0)) - now }
-        switch (
-            months.map { $0 + (body.span("by") ?? .zero) } ?? body.span("by"), body.instant("to"), body.number("next")
-        ) {
-        case (let span?, nil, nil): target = now + span
-        case (nil, let instant?, nil): target = instant
-        case (nil, nil, let count?): return try instant(ofRun: Int(count))
-        case (nil, nil, nil):
+        let by = body.text("by").flatMap(CalendarSpan.init)
+        switch (by != nil || body.has("months"), body.instant("to"), body.number("next")) {
+        case (true, nil, nil):
+            target = now.adding(months: Int(body.number("months") ?? 0) + (by?.months ?? 0)) + (by?.rest ?? .zero)
+        case (false, let instant?, nil): target = instant
+        case (false, nil, let count?): return try instant(ofRun: Int(count))
+        case (false, nil, nil):
             throw ControlError.body(
                 "an advance needs `by` (a duration such as PT1H), `to` (a date such as 2026-01-01T00:00:00Z) or `next` "
                     + "(a number of runs)")

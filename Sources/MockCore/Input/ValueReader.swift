@@ -68,6 +68,7 @@ struct ValueReader: Sendable {
 
     private func isRight(_ value: JSON, _ schema: JSON) -> Bool {
         if schema["x-duration"] == true { return span(value) != nil }
+        if schema["x-duration"] == "calendar" { return value.stringValue.flatMap(CalendarSpan.init) != nil }
         if schema["format"] == "date-time" {
             return value.stringValue.flatMap(Instant.init(rfc3339:))?.isWritable == true
         }
@@ -197,7 +198,7 @@ struct ValueReader: Sendable {
     private func expectation(_ schema: JSON) -> String {
         let choices = choices(schema)
         if !choices.isEmpty { return "one of \(choices.filter { !$0.isNull }.map(plain).joined(separator: ", "))" }
-        if schema["x-duration"] == true { return "a duration" }
+        if schema["x-duration"] != nil { return "a duration" }
         if schema["format"] == "date-time" { return "a date" }
         let names = names(of: (schema["oneOf"]?.arrayValue ?? [schema]).map { ObjectSchema(resolved($0)) })
         if !names.isEmpty { return "an object with \(names.joined(separator: ", "))" }
@@ -217,6 +218,9 @@ struct ValueReader: Sendable {
     }
 
     private func hint(_ schema: JSON) -> String? {
+        if schema["x-duration"] == "calendar" {
+            return "for example \(CalendarSpan.inputExamples); signs are not accepted"
+        }
         if schema["x-duration"] == true {
             return "for example \(Span.inputExamples); signs, months and years are not accepted"
         }

@@ -53,7 +53,7 @@ extension ControlOperation {
     /// Runs the handler on the calling thread.
     func run(_ call: ControlCall, in world: ServedWorld) async -> HTTPResponse {
         let context = WorldCall(call: call, properties: properties, world: world)
-        return await world.actor.control(call, properties) { actor in
+        let response = await world.actor.control(call, properties) { actor in
             switch handler {
             case .core(let run): return await WorldControl.runInCore(run, context, actor)
             case .world(let run): return await run(context, actor)
@@ -64,6 +64,9 @@ extension ControlOperation {
             case .server: return .control(error: WorldError.noHandler(operation: call.operation.id))
             }
         }
+        // Whoever has moved the clock may use the application next.
+        if call.changesStoredData { await world.followers.awaitAcknowledgements() }
+        return response
     }
 }
 

@@ -39,6 +39,8 @@ enum ControlTable {
         "redoClock": .init(.world(WorldControl.redo), isRecorded: false, event: "clock"),
         "listAdvancedJobs": .init(.core(ClockControl.listAdvancedJobs), isObserved: false),
         "endAdvance": .init(.world(WorldControl.endAdvance)),
+        "getClockFollowers": .init(.turn(OtherClock.show), isObserved: false),
+        "followClock": .init(.server(ClockFollowers.follow)),
 
         // Jobs
         "listAllJobs": .init(.core(JobListControl.listAllJobs)),

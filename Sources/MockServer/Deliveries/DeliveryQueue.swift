@@ -9,8 +9,8 @@ struct DeliveryQueue {
     private static let largestShare = 32
     /// Many receivers divide this number of concurrent deliveries between them, but each gets at least one.
     private static let allShares = 1_024
-    /// All webhooks to handlers in the test's process share this key, so that they are sent one at a time.
-    private static let inProcess = "in process"
+    /// All webhooks that are sent one at a time share this key.
+    private static let oneAtATime = "one at a time"
 
     private struct Receiver {
         /// Deliveries that are ready or open.
@@ -38,7 +38,9 @@ struct DeliveryQueue {
     /// How many deliveries each of this many receivers gets at once.
     static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }
 
-    private static func receiver(of delivery: Delivery) -> String { delivery.isInProcess ? inProcess : delivery.url }
+    private static func receiver(of delivery: Delivery) -> String {
+        delivery.isInProcess || delivery.waitsItsTurn ? oneAtATime : delivery.url
+    }
 
     mutating func append(_ deliveries: [Delivery]) {
         for delivery in deliveries {
@@ -66,7 +68,7 @@ struct DeliveryQueue {
     }
 
     private mutating func callNext(at receiver: String) {
-        let share = receiver == Self.inProcess ? 1 : Self.share(among: receivers.count)
+        let share = receiver == Self.oneAtATime ? 1 : Self.share(among: receivers.count)
         // Several can start at once, because the share grows when other receivers have finished.
         while receivers[receiver, default: Receiver()].underWay < share,
             let next = receivers[receiver]?.waiting.popFirst()

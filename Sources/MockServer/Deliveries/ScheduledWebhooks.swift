@@ -6,6 +6,8 @@ final class ScheduledWebhooks {
     var numbers: DeliveryNumbers
     let early = EarlyWebhooks()
     let held = HeldWebhooks()
+    /// Whether a move of the clock sends forwarded webhooks one at a time. A replay does as its recording did.
+    var takesTurns = true
 
     private let clock: WallClock
     private let sinks: SinkLine
@@ -33,7 +35,13 @@ final class ScheduledWebhooks {
             early.reload(from: world)
             numbers.drop { !world.awaits($0) }
         }
-        let launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
+        var launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
+        if !launched.isEmpty, takesTurns, actor.moves.isUnderWay, world.isClockFrozen {
+            // A webhook that a fault ends never reaches the application.
+            for index in launched.indices where launched[index].fault?.end == nil {
+                launched[index].waitsItsTurn = launched[index].isForwarded
+            }
+        }
         numbers.launch(launched)
         let queued = launched.filter { actor.isStopped || early.replaces($0) || !sinks.add($0, in: actor) }
         // The request that has launched them must be finished first, because what follows it reads the world.

@@ -24,8 +24,7 @@ extension CompletedDelivery: LogRow {
 
     var maskedURL: String { SecretMask.masked(url: delivery.url) }
 
-    /// The names of the faults that affected the webhook, separated by commas.
-    var faultNames: String? { delivery.cause.faults.isEmpty ? nil : delivery.cause.faults.joined(separator: ", ") }
+    var faultNames: String? { delivery.faultNames }
 
     /// What to do about the webhook's failure, if the mock knows its likely cause.
     var hint: String? {
@@ -65,6 +64,11 @@ extension CompletedDelivery: LogRow {
         }
         return .object(object)
     }
+}
+
+extension Delivery {
+    /// The names of the faults that affected the webhook, separated by commas.
+    var faultNames: String? { cause.faults.isEmpty ? nil : cause.faults.joined(separator: ", ") }
 }
 
 extension DeliveryOutcome {

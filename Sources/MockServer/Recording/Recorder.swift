@@ -95,7 +95,8 @@ final class Recorder: Clearable, WorldObserver {
     }
 
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {
-        if let step = takeStep(of: input) { complete(step, with: delivered, in: turn) }
+        guard let step = takeStep(of: input), case .webhook(let delivery) = input.kind else { return }
+        complete(step, with: delivered, fault: delivery.faultNames, in: turn)
     }
 
     func didChange(in turn: ObservedTurn) { if isEnabled, turn.world.isAdvancing { takeCheckpointIfNeeded(in: turn) } }
@@ -127,14 +128,14 @@ final class Recorder: Clearable, WorldObserver {
 
     func complete(_ step: Int, with response: HTTPResponse, in turn: ObservedTurn) {
         let delivered = Delivered(outcome: .answered(status: response.status), body: response.recordedBody)
-        complete(step, with: delivered, in: turn)
+        complete(step, with: delivered, fault: response.notes.fault, in: turn)
     }
 
-    private func complete(_ step: Int, with delivered: Delivered, in turn: ObservedTurn) {
+    private func complete(_ step: Int, with delivered: Delivered, fault: String?, in turn: ObservedTurn) {
         let wall = turn.wall
         contents.withLock { contents in
-            contents.window.complete(step, with: delivered, wall: wall)
-            contents.longer?.window.complete(step, with: delivered, wall: wall)
+            contents.window.complete(step, with: delivered, fault: fault, wall: wall)
+            contents.longer?.window.complete(step, with: delivered, fault: fault, wall: wall)
         }
         budget.note(self, bytes: bytes)
     }

@@ -81,7 +81,7 @@ extension Recording {
         }
         step.response = Response(
             order: try response.number("order"), wall: try response.instant("wall"), outcome: outcome,
-            body: try response.body())
+            body: try response.body(), fault: response.json["fault"]?.stringValue)
         return step
     }
 

@@ -83,6 +83,7 @@ extension Recording {
         } else {
             fields["error"] = .string(response.outcome.description)
         }
+        if let fault = response.fault { fields["fault"] = .string(fault) }
         fields["body"] = json(body: response.body)
         object["response"] = .object(fields)
         return .object(object)

@@ -39,6 +39,8 @@ package struct Recording: Sendable {
         let wall: Instant
         let outcome: DeliveryOutcome
         var body: [UInt8]
+        /// The names of the faults that affected it, separated by commas.
+        var fault: String?
     }
 
     /// Raise it once for each release that changes a recorded response, a webhook or a prompt's result.
@@ -63,6 +65,9 @@ package struct Recording: Sendable {
     var steps: [Step] = []
     /// Why steps are missing at the end.
     package internal(set) var incomplete: String?
+
+    /// Whether its advances sent forwarded webhooks one at a time, as they do since 0.14.0.
+    var takesTurns: Bool { revision >= 17 }
 
     package var stepCount: Int { steps.count }
 }

@@ -59,13 +59,13 @@ struct RecordingWindow {
         return step.order
     }
 
-    mutating func complete(_ step: Int, with delivered: Delivered, wall: Instant) {
+    mutating func complete(_ step: Int, with delivered: Delivered, fault: String? = nil, wall: Instant) {
         defer { nextOrder += 1 }
         guard reserve(delivered.body.capacity), let index = held.steps.lastIndex(where: { $0.order == step }) else {
             return
         }
         held.steps[index].response = .init(
-            order: nextOrder, wall: wall, outcome: delivered.outcome, body: delivered.body)
+            order: nextOrder, wall: wall, outcome: delivered.outcome, body: delivered.body, fault: fault)
     }
 
     /// - Parameter start: A recording that begins now. It may have one step: the rest of the advance under way.

@@ -44,6 +44,7 @@ struct Replayer {
 
     private mutating func replay(count: Int, _ actor: isolated WorldActor) async -> ReplayVerdict {
         actor.moves.timesOutWorkers = false
+        actor.webhooks.takesTurns = recording.takesTurns
         defer { (actor.moves.timesOutWorkers, actor.moves.recordedEnd) = (true, nil) }
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {

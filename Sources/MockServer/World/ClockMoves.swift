@@ -34,6 +34,8 @@ final class ClockMoves {
     /// The moves that sleep, and the requests that the gate holds back.
     var sleeperCount: Int { waiting.count + (sleeper == nil ? 0 : 1) + gate.waiting.count }
 
+    var isUnderWay: Bool { current != nil }
+
     func newTicket() -> Ticket {
         lastTicket += 1
         return lastTicket

@@ -14,6 +14,8 @@ final class ServedWorld: Sendable {
     let reports: WorldReports
     let events: WorldEvents
     let recorder: Recorder
+    let followers: ClockFollowers
+    let otherClock: OtherClock
     let test = RunningTest()
     let sweep: WorldSweep
     /// Only the default world has this, and only if the server was started with a recording.
@@ -47,6 +49,8 @@ final class ServedWorld: Sendable {
         deliveries = DeliveryLog(in: recipe.logBudget)
         logResets = LogResets(requests, deliveries, failures)
         events = WorldEvents(clock: recipe.clock)
+        followers = ClockFollowers(clock: recipe.clock)
+        otherClock = OtherClock(beside: followers)
         pending = PendingDeliveries(clock: recipe.clock, events: events)
         recorder = Recorder(
             world, name: name.text, from: replayed?.checkpoint, wall: began, budget: recipe.logBudget,
@@ -60,13 +64,15 @@ final class ServedWorld: Sendable {
         var observers: [any WorldObserver] = [
             sweep, recorder, logResets, deliveries, pending, failures, flaskPrefix, reports, events, log,
         ]
+        observers += [followers, otherClock]
         var overHTTP = recipe.deliveryClient
         overHTTP.noteUnlisted = { [reports, statistics = recipe.statistics] host in
             statistics.add(host)
             reports.add(host)
         }
         let client: any DeliveryClient =
-            instruments.replay == nil ? overHTTP : replay ?? ReplayClient(isReplaying: false)
+            instruments.replay == nil
+            ? FollowedClient(followers: followers, client: overHTTP) : replay ?? ReplayClient(isReplaying: false)
         if let replay { observers.append(replay) }
         let isAlias: @Sendable (String, Delivery.ID) -> Bool = { [aliases = recipe.aliases] text, _ in
             WorldName(text).map(aliases.resolve) == name

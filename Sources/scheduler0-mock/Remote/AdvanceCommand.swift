@@ -9,7 +9,7 @@ struct AdvanceCommand: ParsableCommand {
         usage: "scheduler0-mock advance (<duration> | --next | --to <date>) [options]",
         discussion: "A running clock is frozen first. Ctrl-C stops the advance at the time it has reached.")
 
-    @Argument(help: "How far to advance, such as 90s, 1h30m, 7d, 1mo or 1y. Months follow the calendar in UTC.")
+    @Argument(help: "How far to advance, such as 90s, 1h30m, 7d, 1mo or 1y6mo. Months follow the calendar in UTC.")
     var duration: String?
 
     @Flag(help: "Advance to the next run of any job.")
@@ -26,7 +26,7 @@ struct AdvanceCommand: ParsableCommand {
     func run() throws {
         var target: JSONObject
         switch (duration, next, to) {
-        case (let duration?, false, nil): target = Self.target(after: duration)
+        case (let duration?, false, nil): target = ["by": .string(duration)]
         case (nil, true, nil): target = ["next": 1]
         case (nil, false, let date?): target = ["to": .string(date)]
         default: throw CommandFailure.cannotStart("advance takes one of: a duration such as 1h, --next, --to DATE")
@@ -54,10 +54,11 @@ struct AdvanceCommand: ParsableCommand {
         json["continued"] = .int(result.continued)
         json["retrying"] = .int(result.retrying)
         if !result.skipped.isEmpty { json["skipped"] = .array(result.skipped.map(\.json)) }
-        let table = RunTable(result: result)
+        let table = RunTable(result: result, client: client)
         let stopped = Self.lines(stopped: result.response.stopped)
         client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
         result.remarks.forEach(client.note)
+        try Self.warnOfOtherClock(client)
         if try !client.clockHistory().canUndo {
             client.note(
                 "This world is too large for the server to keep a copy, so 'undo' cannot take this advance back.")
@@ -70,13 +71,13 @@ struct AdvanceCommand: ParsableCommand {
         }
     }
 
-    /// Months have no fixed length, so the server gets them separately.
-    private static func target(after duration: String) -> JSONObject {
-        guard let match = duration.wholeMatch(of: /([0-9]{1,9})(mo|months?|y)([0-9].*)?/), let count = Int64(match.1)
-        else {
-            return ["by": .string(duration)]
-        }
-        return ["months": .int(match.2 == "y" ? 12 * count : count), "by": .string(String(match.3 ?? "0s"))]
+    private static func warnOfOtherClock(_ client: ControlClient) throws {
+        guard let other = try client.call("GET", "clock/followers").optional("otherClock", as: Remote.OtherClock.self)
+        else { return }
+        client.note(
+            "Warning: the clocks differ. At \(other.at) in the world, your application gave a job the date \(other.date), "
+                + "probably by its own clock. To give it the world's, call scheduler0_mock.follow_clock() in Python, "
+                + "or start it with 'node --import scheduler0-mock/clock'.")
     }
 
     /// On a terminal, many jobs with the same reason share a line.

@@ -36,6 +36,9 @@ struct AdvanceResult {
         }
     }
 
+    /// Each takes a request, so the failures of further jobs show only their status.
+    private static let maximumResponses = 1_000
+
     let response: Remote.Advance
     let rows: [Row]
     /// The number of runs that had begun before the advance.
@@ -133,10 +136,15 @@ struct AdvanceResult {
         }
         var reasons: [Remote.JobID: String] = [:]
         for job in jobs { reasons[job.id] = leases[job.executorID] }
-        for webhook in webhooks {
-            var reason = "\(webhook.url): \(webhook.reason)\(webhook.faultSuffix)"
+        var explained: Set<Remote.JobID> = []
+        for var webhook in webhooks.reversed() where !explained.isSuperset(of: webhook.jobIDs) {
+            // The log may have evicted the response, and then the status has to do.
+            if webhook.status != nil, explained.count < maximumResponses {
+                webhook = (try? client.webhook(webhook.id)) ?? webhook
+            }
+            var reason = "\(webhook.url): \(webhook.reasonWithResponse)\(webhook.faultSuffix)"
             if webhook.isInjected, let fault = webhook.fault { reason = "fault \(fault): \(webhook.reason)" }
-            for job in webhook.jobIDs { reasons[job] = reason }
+            for job in webhook.jobIDs where explained.insert(job).inserted { reasons[job] = reason }
         }
         return reasons
     }

@@ -4,6 +4,7 @@ import WireJSON
 /// Shortens a receiver's response for a terminal.
 enum BodyExcerpt {
     private static let pageCharacters = 300
+    private static let reasonCharacters = 160
     /// A body of up to this many rows is printed whole.
     private static let maximumRows = 40
     private static let startRows = 4
@@ -32,6 +33,14 @@ enum BodyExcerpt {
 
     /// An HTML page's title, and on a second line its visible text. It is nil for any other body.
     static func text(ofPage body: String) -> String? { Page(body)?.summary }
+
+    /// One short line on why a receiver has refused a webhook: its exception, or else the start of its response.
+    static func reason(in body: JSON) -> String? {
+        guard !body.isNull else { return nil }
+        let whole = body.stringValue ?? body.text
+        let words = (exceptions(in: body).last ?? text(ofPage: whole) ?? whole).split(whereSeparator: \.isWhitespace)
+        return words.isEmpty ? nil : PlainText.oneLine(PlainText.short(words.joined(separator: " "), reasonCharacters))
+    }
 
     /// The exceptions of the Python tracebacks in plain text, in an HTML page or in the strings of JSON.
     static func exceptions(in body: JSON) -> [String] {

@@ -17,8 +17,8 @@ struct ControlClient: Sendable {
     let http = HTTPClient()
     /// Whether `url` is that of a mock with TLS on this machine, which is called in plain HTTP.
     var skipsTLS = false
-    /// The value of `--world`, unless it is the default world.
-    var chosenWorld: String?
+    /// The options with which another command reaches the same server and world.
+    var options: [String] = []
 
     var notAMock: CommandFailure {
         .cannotStart(
@@ -26,9 +26,9 @@ struct ControlClient: Sendable {
         )
     }
 
-    /// Quotes a command for a hint. It names the world, so that a pasted command changes no other.
+    /// Quotes a command for a hint. It names the server and the world, so that a pasted command changes no other.
     func hint(_ command: String) -> String {
-        "'scheduler0-mock \(command)\(chosenWorld.map { " --world \(ShellWord($0).text)" } ?? "")'"
+        "'scheduler0-mock \(([command] + options.map { ShellWord($0).text.replacing("\\\n", with: "") }).joined(separator: " "))'"
     }
 
     /// Sends a request, and returns the response for the caller to decode.
@@ -88,15 +88,16 @@ struct ControlClient: Sendable {
         if response.status < 300 { return json }
         guard let message = json["error"]?.printable else { throw notAMock }
         if message == "the server is stopping" { throw CommandFailure.noServer(message) }
-        let hint = response.status == 401 ? "give the server's token with --admin-token" : Self.hint(of: json)
-        throw CommandFailure.cannotStart(message + (hint.isEmpty ? "" : "; \(hint)"))
+        let advice = response.status == 401 ? "give the server's token with --admin-token" : hint(of: json)
+        throw CommandFailure.cannotStart(message + (advice.isEmpty ? "" : "; \(advice)"))
     }
 
     /// Returns an error's hint, with control API routes and fields replaced by the equivalent commands and options.
-    private static func hint(of error: JSON) -> String {
+    private func hint(of error: JSON) -> String {
         (error["hint"] ?? .null).printable.replacing(/GET \S*\/__admin\/(jobs|faults)(?:\/catalog)? lists/) {
-            "'scheduler0-mock \($0.1)' lists"
-        }.replacing(/GET \S*\/__admin\/deliveries lists/, with: "'scheduler0-mock jobs ID' lists the newest of")
+            // The catalogue of faults needs no server.
+            "\($0.1 == "jobs" ? hint("jobs") : "'scheduler0-mock faults'") lists"
+        }.replacing(/GET \S*\/__admin\/deliveries lists/, with: "\(hint("jobs ID")) lists the newest of")
             .replacing(/add "(all|force)": true/) { "add --\($0.1)" }
     }
 

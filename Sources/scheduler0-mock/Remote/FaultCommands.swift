@@ -45,13 +45,13 @@ struct FaultsOn: ParsableCommand {
             let entry = fault.json["fault"]?.stringValue ?? name
             client.note(
                 "This has replaced '\(replaced.description)'. To have both, give one a name of its own: "
-                    + "'scheduler0-mock faults on NAME fault=\(entry) …'.")
+                    + "\(client.hint("faults on NAME fault=\(entry) …")).")
         }
         if let span = fault.duration.flatMap(Span.init(iso8601:)), try client.clock().isFrozen {
             let seconds = "\(span.milliseconds / 1000 + (span.milliseconds % 1000).signum())s"
             client.note(
                 "The fault lasts \(seconds) of world time, and the clock is frozen. "
-                    + "'scheduler0-mock advance \(seconds)' ends it.")
+                    + "\(client.hint("advance \(seconds)")) ends it.")
         }
     }
 

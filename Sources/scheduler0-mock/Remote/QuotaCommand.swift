@@ -40,7 +40,7 @@ extension ControlClient {
     func warnOfQuota() {
         do {
             guard let message = try get("quota", as: Remote.Quota.self).message else { return }
-            note("\(message) 'scheduler0-mock quota unlimited' lifts it and restarts them.")
+            note("\(message) \(hint("quota unlimited")) lifts it and restarts them.")
         } catch CommandFailure.noServer {
             // The server has stopped during the command, so its quota no longer matters.
         } catch {

@@ -13,7 +13,7 @@ struct RedoCommand: ParsableCommand {
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let client = try remote.connect(refusingNewWorld: "nothing was redone")
+        let client = try remote.connect(missingWorld: .refuse("nothing was redone"))
         let result = try Remote.Undo(from: client.callAndWait("POST", "clock/redo", ["force": .bool(force)]))
         let lines = ["Redone. \(ClockCommand.line(result.clock))"] + UndoCommand.lines(ofWritesIn: result)
         client.print(result.json, or: lines.flatMap(Terminal.fitted))

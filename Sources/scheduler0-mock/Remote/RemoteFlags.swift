@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContractReport
+import MockCore
 import MockServer
 import OpenAPIContract
 import Scheduler0MockUserInput
@@ -23,10 +24,17 @@ struct RemoteFlags: ParsableArguments {
     @Flag(help: "Print JSON.")
     var json = false
 
+    /// What a command does about a world that does not exist.
+    enum MissingWorld {
+        /// The error names what has not happened, if the user might wonder.
+        case refuse(String? = nil)
+        case create
+        /// The error is that of a server which has not started yet.
+        case wait
+    }
+
     /// A client for the chosen world, once the server has responded.
-    ///
-    /// - Parameter refusal: If given, a world that does not exist is not created, and the error ends with this.
-    func connect(_ environment: Environment = .ofProcess, refusingNewWorld refusal: String? = nil) throws
+    func connect(_ environment: Environment = .ofProcess, missingWorld: MissingWorld = .refuse()) throws
         -> ControlClient
     {
         let exported = environment.variables["SCHEDULER0_BASE_URL"].flatMap { $0.isEmpty ? nil : $0 }
@@ -37,6 +45,8 @@ struct RemoteFlags: ParsableArguments {
         var client = ControlClient(
             url: parts[0], token: try environment.value(adminToken, "admin-token"),
             printsJSON: try environment.isSet(json, "json"))
+        // A variable may have been set for this command alone.
+        if url != nil || parts[0] != WorldOptions.usualBaseURL { client.options = ["--url", parts[0]] }
         client.skipsTLS = try waitFor { [http = client.http] in await http.isLocalMockWithTLS(base) }
         let list = try client.call("GET", "worlds")
         guard list.json["worlds"]?.arrayValue != nil else { throw client.notAMock }
@@ -48,15 +58,24 @@ struct RemoteFlags: ParsableArguments {
         }
         let worlds = try list.required("worlds", as: [Remote.World].self)
         let segment = try environment.value(world, "world").map(PercentEncoding.segment) ?? parts.dropFirst().first
-        guard let segment, segment != "default" else { return client }
-        client.url += "/worlds/\(segment)"
-        client.chosenWorld = world
+        guard let segment else { return client }
         let name = PercentEncoding.decoded(segment[...])
-        if !worlds.contains(where: { $0.name == name }) {
-            if let refusal { throw CommandFailure.cannotStart("the world '\(name)' does not exist; \(refusal)") }
+        client.options += name.hasPrefix("-") ? ["--world=\(name)"] : ["--world", name]
+        guard name != "default" else { return client }
+        client.url += "/worlds/\(segment)"
+        guard !worlds.contains(where: { $0.name == name }) else { return client }
+        let missing = "the world '\(PlainText.oneLine(name))' does not exist"
+        switch missingWorld {
+        case .wait: throw CommandFailure.noServer(missing)
+        case .refuse(let consequence):
+            let names = PlainText.list(worlds.map { PlainText.oneLine($0.name) }, limit: 20)
+            throw CommandFailure.cannotStart(
+                missing + (consequence.map { "; \($0)" } ?? "")
+                    + ". The server has these: \(names). \(client.hint("reset")) creates it.")
+        case .create:
             try client.call("GET", "clock")
-            Standard.error.write("World '\(name)' did not exist; created it from the seed.\n")
+            client.note("World '\(name)' did not exist; created it from the seed.")
+            return client
         }
-        return client
     }
 }

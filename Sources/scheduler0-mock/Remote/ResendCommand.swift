@@ -29,7 +29,7 @@ struct ResendCommand: ParsableCommand {
 
     func run() throws {
         let isSingle = webhooks.count == 1
-        let client = try remote.connect(refusingNewWorld: isSingle ? nil : "no webhook was sent")
+        let client = try remote.connect(missingWorld: .refuse("no webhook was sent"))
         var ids: [Int64] = failed ? try Self.failedWebhooks(client) : []
         for id in webhooks where !ids.contains(id) { ids.append(isSingle ? id : try client.webhook(id).id) }
         try client.forEach(ids, listedAs: isSingle ? nil : "webhooks") { try resend($0, client) }
@@ -54,7 +54,7 @@ struct ResendCommand: ParsableCommand {
             let isEmpty = try client.newestID(in: "deliveries") == 0 && client.openWebhooks().pending.isEmpty
             client.note(
                 isEmpty
-                    ? "The delivery log is empty, as after a restart or a reset; 'scheduler0-mock run' makes a new run."
+                    ? "The delivery log is empty, as after a restart or a reset; \(client.hint("run ID")) makes a new run."
                     : "No failed run is left to resend. One that awaits a response or a retry is not sent.")
         }
         return ids
@@ -63,7 +63,9 @@ struct ResendCommand: ParsableCommand {
     private func resend(_ original: Int64, _ client: ControlClient) throws -> SingleResult {
         let id = try client.callAndWait("POST", "deliveries/\(original)/send").required("id", as: Int64.self)
         let sent = try client.webhook(id)
-        let outcome = Colour(failed: sent.hasFailed)(sent.hasFailed ? "failed: \(sent.reason)" : "succeeded")
+        // Without --failed, the whole response follows.
+        let reason = failed ? sent.reasonWithResponse : sent.reason
+        let outcome = Colour(failed: sent.hasFailed)(sent.hasFailed ? "failed: \(reason)" : "succeeded")
         let remark = sent.faultSuffix + (sent.remark.map { ", \(Colour.yellow($0))" } ?? "")
         let lines =
             failed

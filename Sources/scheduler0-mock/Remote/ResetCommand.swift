@@ -6,12 +6,14 @@ import WireJSON
 struct ResetCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reset", abstract: "Discard the world's data and load its seed again.",
-        discussion: "The seed file is read again. If it is invalid, nothing changes. 'undo' takes a reset back.")
+        discussion:
+            "The seed file is read again. If it is invalid, nothing changes. 'undo' takes a reset back. A named world that does not exist is created."
+    )
 
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let client = try remote.connect()
+        let client = try remote.connect(missingWorld: .create)
         var line = "Reset to the seed."
         let result = try Remote.SeedReload(from: client.call("POST", "seed/reload"))
         for warning in result.warnings { client.note("Warning: \(warning)") }

@@ -6,6 +6,7 @@ struct RunTable {
     private static let maximumFailures = Terminal.maximumRows / 3
 
     let result: AdvanceResult
+    let client: ControlClient
 
     var lines: [String] {
         let rows = result.rows
@@ -42,7 +43,7 @@ struct RunTable {
         let failing = result.rows.filter(\.hasTrouble)
         let others = result.rows.count - failing.count
         guard !failing.isEmpty else { return ["\(others) jobs ran without a failure."] }
-        var lines = failing.count > Self.maximumFailures ? Self.tableByReason(failing) : Self.table(failing)
+        var lines = failing.count > Self.maximumFailures ? tableByReason(failing) : Self.table(failing)
         if others > 0 { lines.append("\(PlainText.count(others, "other job", "other jobs")) ran without a failure.") }
         return lines
     }
@@ -59,19 +60,19 @@ struct RunTable {
         return table.lines()
     }
 
-    private static func tableByReason(_ rows: [AdvanceResult.Row]) -> [String] {
+    private func tableByReason(_ rows: [AdvanceResult.Row]) -> [String] {
         let groups = Dictionary(grouping: rows) { $0.reason ?? "" }.sorted {
             ($1.value.count, $0.key) < ($0.value.count, $1.key)
         }
         var table = Table(header: ["JOBS", "OUTCOME"])
-        for (_, group) in groups.prefix(maximumFailures) {
+        for (_, group) in groups.prefix(Self.maximumFailures) {
             let ids = PlainText.list(group.map(\.id.description), limit: 3)
-            table.rows.append([Table.Cell(ids), outcome(of: group)])
+            table.rows.append([Table.Cell(ids), Self.outcome(of: group)])
         }
-        let rest = groups.dropFirst(maximumFailures).reduce(0) { $0 + $1.value.count }
+        let rest = groups.dropFirst(Self.maximumFailures).reduce(0) { $0 + $1.value.count }
         if rest > 0 { table.rows.append([Table.Cell("\(rest) more"), Table.Cell("other reasons", colour: .red)]) }
         return table.lines()
-            + Terminal.fitted("'scheduler0-mock jobs --outcome failed' lists the jobs whose last run failed.")
+            + Terminal.fitted("\(client.hint("jobs --outcome failed")) lists the jobs whose last run failed.")
     }
 
     /// Summarises the outcome of rows that all have the same failure reason.

@@ -17,14 +17,12 @@ struct SaveCommand: ParsableCommand {
 
     @OptionGroup var remote: RemoteFlags
 
-    private static let remedy =
-        "'scheduler0-mock reset' starts a new one from the seed; repeat the steps and save again."
-
     private var output: OutputFile { OutputFile(path: Environment.ofProcess.expandingHome(file), option: "save") }
 
     func run() throws {
         let replacesFile = file != "-" && output.hasContents
-        let client = try remote.connect(refusingNewWorld: replacesFile ? "\(file) was not replaced" : nil)
+        let client = try remote.connect(missingWorld: .refuse(replacesFile ? "\(file) was not replaced" : nil))
+        let remedy = "\(client.hint("reset")) starts a new one from the seed; repeat the steps and save again."
         let (response, inputs) = try waitFor { try await client.recording() }
         if replacesFile, let source = output.identity.flatMap({ InputPaths.source(of: $0, in: inputs) }) {
             try output.checkReplaceable()
@@ -37,7 +35,7 @@ struct SaveCommand: ParsableCommand {
             let otherName = steps > 0 ? " To save the steps that it has, choose another name." : ""
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "
-                    + Self.remedy + otherName)
+                    + remedy + otherName)
         }
         let old: JSON? = replacesFile ? try? InputFile(path: output.path, kind: .recording).json() : .none
         if let old, RecordedActivity(recording.json).isPoorer(than: RecordedActivity(old)) {
@@ -63,7 +61,7 @@ struct SaveCommand: ParsableCommand {
         if let omitted = recording.start?.omittedSteps {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
-        if let problem { client.note("\(problem). \(Self.remedy)") }
+        if let problem { client.note("\(problem). \(remedy)") }
     }
 
     private func write(_ text: String) throws(CommandFailure) {

@@ -8,8 +8,9 @@ enum StepList {
         var table = Table(header: ["STEP", "TIME (UTC)", "KIND", "REQUEST", "RESULT"])
         table.rows += steps.enumerated().map { index, step in
             let response = step.response
-            let result = response?.error ?? response?.status?.description ?? ""
-            let hasFailed = response?.error != nil || response?.status ?? 0 >= 400
+            let outcome = response?.error ?? response?.status?.description ?? ""
+            let result = outcome + (response?.fault.map { ", fault \($0)" } ?? "")
+            let hasFailed = response?.error != nil || response?.fault != nil || response?.status ?? 0 >= 400
             let time = step.at.prefix(19).replacing("T", with: " ")
             return ["\(index + 1)", String(time), step.kind, subject(of: step)].map { Table.Cell($0) }
                 + [Table.Cell(result, colour: Colour(failed: hasFailed))]

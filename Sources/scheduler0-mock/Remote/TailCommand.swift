@@ -25,7 +25,7 @@ struct TailCommand: ParsableCommand {
         var isWaiting = false
         while true {
             do {
-                let client = try remote.connect()
+                let client = try remote.connect(missingWorld: reconnects ? .wait : .refuse())
                 try reader.follow(client) {
                     isWaiting = false
                     Standard.error.write("Following \(SecretMask.masked(url: client.url)); Ctrl-C stops.\n")
@@ -39,7 +39,10 @@ struct TailCommand: ParsableCommand {
                     guard Standard.output.write(line + "\n") else { throw CommandFailure.exit(0) }
                 }
             } catch CommandFailure.noServer where reconnects {
-                if !isWaiting { Standard.error.write("Waiting for the server; Ctrl-C stops.\n") }
+                if !isWaiting {
+                    Standard.error.write(
+                        "Waiting for the server\(remote.world == nil ? "" : " and its world"); Ctrl-C stops.\n")
+                }
                 isWaiting = true
             }
             reader.skipsPast = false

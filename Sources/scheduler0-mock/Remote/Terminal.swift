@@ -15,23 +15,41 @@ struct Terminal {
         return width < 0 ? nil : Terminal(width: width == 0 ? 80 : width)
     }
 
-    /// Breaks a line between words, or inside a word that is too long by itself.
+    /// Breaks a line between words, or inside a word that is too long by itself. A suggested command stays whole,
+    /// because a shell would run its first line without the options that name the server.
     static func wrapped(_ text: String, to width: Int) -> [String] {
         guard text.columns > width else { return [text] }
         var lines: [String] = []
         var line = ""
-        for word in text.split(separator: " ") {
+        for word in words(of: text) {
             let fits = line.columns + 1 + word.columns <= width
             if !line.isEmpty, fits { line += " " }
             if !line.isEmpty, !fits { (lines, line) = (lines + [line], "") }
             var used = line.columns
             for character in word {
-                if used > 0, used + character.columns > width { (lines, line, used) = (lines + [line], "", 0) }
+                if !word.hasPrefix(commandStart), used > 0, used + character.columns > width {
+                    (lines, line, used) = (lines + [line], "", 0)
+                }
                 line.append(character)
                 used += character.columns
             }
         }
         return lines + [line]
+    }
+
+    private static let commandStart = "'scheduler0-mock"
+
+    /// A quoted command counts as one word. It may have quoted words inside.
+    private static func words(of text: String) -> [String] {
+        var words: [String] = []
+        var isInCommand = false
+        for word in text.split(separator: " ", omittingEmptySubsequences: false) where isInCommand || !word.isEmpty {
+            if isInCommand { words[words.count - 1] += " \(word)" } else { words.append(String(word)) }
+            guard let last = words.last, last.hasPrefix(commandStart) else { continue }
+            let endsInQuote = last.suffix(2).contains("'") && last.last?.isLetter == false
+            isInCommand = !endsInQuote || !last.count { $0 == "'" }.isMultiple(of: 2)
+        }
+        return words
     }
 
     /// Wraps a line to the terminal's width. Piped output stays as it is.

@@ -19,7 +19,7 @@ struct UndoCommand: ParsableCommand {
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let client = try remote.connect(refusingNewWorld: "nothing was undone")
+        let client = try remote.connect(missingWorld: .refuse("nothing was undone"))
         let result = try Remote.Undo(
             from: client.callAndWait("POST", "clock/undo", ["all": .bool(all), "force": .bool(force)]))
         let opening = result.wasReset ? "The reset is undone." : "Undone."

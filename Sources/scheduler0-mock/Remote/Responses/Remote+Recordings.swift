@@ -60,10 +60,12 @@ extension Remote {
     struct RecordedResponse: ResponseValue {
         let status: Int64?
         let error: String?
+        let fault: String?
 
         init(from field: ResponseField) throws {
             status = try field.optional("status")
             error = try field.optional("error")
+            fault = try field.optional("fault")
         }
     }
 }

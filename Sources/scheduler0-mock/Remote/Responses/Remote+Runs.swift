@@ -1,6 +1,17 @@
 import WireJSON
 
 extension Remote {
+    /// A date that an application has sent during an advance, and the world's time then.
+    struct OtherClock: ResponseValue {
+        let date: Time
+        let at: Time
+
+        init(from field: ResponseField) throws {
+            date = try field.required("date")
+            at = try field.required("at")
+        }
+    }
+
     /// A run that has ended.
     struct Run: ResponseValue {
         let json: JSON

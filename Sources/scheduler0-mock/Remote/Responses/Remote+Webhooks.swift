@@ -49,6 +49,11 @@ extension Remote {
         var duration: String { "\(JSON.double(milliseconds).text) ms" }
         var faultSuffix: String { fault.map { ", fault \($0)" } ?? "" }
 
+        /// The reason, and what the receiver has said about it.
+        var reasonWithResponse: String {
+            reason + (response.flatMap { BodyExcerpt.reason(in: $0.body) }.map { ": \($0)" } ?? "")
+        }
+
         /// Why the handler may not have done its work, even if the webhook has succeeded.
         var remark: String? { redirect }
     }
