@@ -10,6 +10,7 @@ from dataclasses import replace
 
 import copies
 import firing
+import followers
 import handlers
 import indexes
 import moto_peer
@@ -37,6 +38,7 @@ BENCHMARKS = [
     Benchmark("go", handlers.measure_go, rounds=3),
     Benchmark("swift", handlers.measure_swift, rounds=3),
     Benchmark("sink", handlers.measure_sink, rounds=3),
+    Benchmark("followers", followers.measure, rounds=3),
     Benchmark("day", firing.measure_day),
     Benchmark("sweep", sweep.measure),
     Benchmark("wiremock", peers.measure_wiremock),

@@ -12,11 +12,12 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from .errors import MockError, Refused, ServerError
+    from .following import follow_clock
     from .server import Server
     from .version import __version__
     from .world import Sink, Snapshot, World
 
-__all__ = ["MockError", "Refused", "Server", "ServerError", "Sink", "Snapshot", "World", "__version__"]
+__all__ = ["MockError", "Refused", "Server", "ServerError", "Sink", "Snapshot", "World", "__version__", "follow_clock"]
 
 
 def __getattr__(name: str) -> object:
@@ -24,7 +25,7 @@ def __getattr__(name: str) -> object:
     from importlib import import_module
 
     if name in __all__:
-        for module in ("errors", "version", "world", "server"):
+        for module in ("errors", "version", "world", "server", "following"):
             home = import_module(f".{module}", __name__)
             if name in vars(home):
                 return vars(home)[name]

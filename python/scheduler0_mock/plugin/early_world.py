@@ -76,6 +76,8 @@ def pytest_collection_finish(session: pytest.Session) -> None:
         _fixture_names(item).sort(key=lambda name: 1 if name == _FIRST_FIXTURE else _rank(definitions.get(name)))
     if early:
         session.config.pluginmanager.register(_EarlyWorld(has_environment))
+    if any(map(sync_time.is_wanted, early)):
+        session.config.pluginmanager.register(sync_time.WiderFixtures())
 
 
 def _move_to_requested_place(item: pytest.Item) -> None:

@@ -2,14 +2,16 @@
 
 import threading
 import time
-from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, Dict
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, Dict, Optional
 
 import pytest
 
 from . import monotonic
-from .options import fail, is_switched_on, marked
-from .pytest_internals import add_last_finalizer
+from .options import EXEC, START, fail, is_switched_on, marked
+from .pytest_internals import add_last_finalizer, running_test
 
 if TYPE_CHECKING:
     from ..world import World
@@ -93,6 +95,59 @@ def take_over(request: pytest.FixtureRequest) -> None:
     """Makes the world's time override an earlier fixture's `time_machine.travel`, until this fixture ends."""
     if _TIME in request.node.stash:
         request.addfinalizer(_travel(request.node))
+
+
+class WiderFixtures:
+    """A pytest plugin that gives a class's, a module's or a session's fixture the time at which a world starts.
+
+    Such a fixture is set up before the test's world, which then begins with a copy of the jobs that it has created.
+    """
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
+        start = _start_of_worlds(request) if fixturedef.scope != "function" else None
+        if start is None:
+            yield
+            return
+        import time_machine
+
+        travel = time_machine.travel(start, tick=False)
+        traveller = travel.start()
+        monotonic.keep_running()  # The test reports a failure.
+        has_ended = False
+        # Finalizers run in reverse order, so this one follows the fixture's teardown.
+        request.addfinalizer(lambda: None if has_ended else travel.stop())
+        yield
+        # If the fixture has begun a travel of its own, `stop` would end that one.
+        traveller.shift(1)
+        if time.time() == start + 1:
+            travel.stop()
+            has_ended = True
+
+
+def _start_of_worlds(request: pytest.FixtureRequest) -> Optional[float]:
+    """When the worlds in a fixture's scope start, if the fixture is set up for a test that waits for such a time."""
+    from ..control import rfc3339
+    from ..errors import MockError
+    from .run_servers import start_for_run
+
+    item = running_test(request.config)
+    if not item or _TIME in item.stash or "scheduler0_mock" not in getattr(item, "fixturenames", ()):
+        return None
+    # The test's own set-up reports a wrong marker, a missing package or a missing server.
+    with suppress(pytest.fail.Exception, ImportError, MockError, ValueError):
+        options = marked(request.node)
+        if is_wanted(item) and marked(item).get("clock") != "real":
+            import time_machine  # noqa: F401
+
+            now = options.get("now", None if request.config.stash[EXEC].get("clock") else START)
+            if now is None:
+                clock = start_for_run(request.config)._control("GET", "clock")
+                if clock["mode"] == "real":
+                    return None
+                now = clock["now"]
+            return datetime.fromisoformat(rfc3339(now).replace("Z", "+00:00")).timestamp()
+    return None
 
 
 def is_wanted(item: pytest.Item) -> bool:
