@@ -1,0 +1,26 @@
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+    initial = True
+
+    operations = [
+        migrations.CreateModel(
+            name="Customer",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("email", models.EmailField(max_length=254, unique=True)),
+            ],
+        ),
+        migrations.CreateModel(
+            name="Invoice",
+            fields=[
+                ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
+                ("run", models.CharField(max_length=100, unique=True)),
+                ("issued_at", models.DateTimeField(auto_now_add=True)),
+                ("is_paid", models.BooleanField(default=False)),
+                ("reminded_at", models.DateTimeField(null=True)),
+                ("customer", models.ForeignKey(on_delete=models.CASCADE, to="billing.customer")),
+            ],
+        ),
+    ]
