@@ -33,7 +33,7 @@ struct DeliveryQueue {
 
     var taskCount: Int { open.count }
     /// Whether a webhook for a handler in the test's process is under way.
-    var hasHandlerInProcess: Bool { receivers[Self.inProcess] != nil }
+    var hasHandlerInProcess: Bool { receivers[Self.oneAtATime] != nil }
 
     /// How many deliveries each of this many receivers gets at once.
     static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }

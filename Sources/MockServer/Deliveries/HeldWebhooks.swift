@@ -40,3 +40,18 @@ final class HeldWebhooks {
         return exchange(&held, with: [])
     }
 }
+
+extension WorldActor {
+    /// Returns whether the call waits for webhooks. The caller must then lower `waitingCalls` at its end.
+    func releaseHeldWebhooks(for call: ControlCall, _ properties: ControlProperties) async -> Bool {
+        let changesHandler = properties.effect == .setsForwarding && !webhooks.held.isEmpty
+        guard properties.movesClock || changesHandler || call.parameters.has("atLeast") else { return false }
+        webhooks.held.waitingCalls += 1
+        if !webhooks.held.isEmpty { webhooks.start(in: self) }
+        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
+        if changesHandler {
+            _ = await moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
+        }
+        return true
+    }
+}

@@ -46,12 +46,7 @@ extension RequestRow {
 
     /// The dates of the request after the day before `present`.
     fileprivate func dates(since present: Instant) -> [Instant] {
-        let body = (try? JSON.parse(call.body)) ?? .null
-        let fields: [String] = (body.arrayValue ?? [body]).flatMap { object in
-            ["startDate", "endDate", "run_date", "start_date", "end_date"].map { object.plainText($0) }
-        }
-        return (fields + call.query.map(\.value)).compactMap { Instant(text: $0, in: .utc) }
-            .filter { $0 > present - .days(1) }
+        (call.jobDates + call.query.compactMap { Instant(text: $0.value, in: .utc) }).filter { $0 > present - .days(1) }
     }
 }
 

@@ -82,15 +82,8 @@ actor WorldActor {
         guard properties.isObserved else { return await handler(self) }
         if let refusal = world.errorBeforeStoring(call) { return refusal.response }
         if properties.movesClock, properties.isRecorded, !call.body.flag("dryRun") { world.revealNewJobs() }
-        let changesHandler = properties.effect == .setsForwarding && !webhooks.held.isEmpty
-        let waitsForWebhooks = properties.movesClock || changesHandler || call.parameters.has("atLeast")
-        if waitsForWebhooks { webhooks.held.waitingCalls += 1 }
+        let waitsForWebhooks = await releaseHeldWebhooks(for: call, properties)
         defer { if waitsForWebhooks { webhooks.held.waitingCalls -= 1 } }
-        if waitsForWebhooks, !webhooks.held.isEmpty { webhooks.start(in: self) }
-        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
-        if changesHandler {
-            _ = await moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
-        }
         let input = begin(.control(call, properties))
         let handled = await handler(self)
         let response = hooks.finish(input, handled, in: turn)

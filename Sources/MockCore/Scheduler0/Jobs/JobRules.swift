@@ -184,7 +184,7 @@ struct JobRules {
         let cause = "the two clocks differ: the date is past for the world but not for the wall clock"
         let advice =
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
-            + "or sync_time=True in pytest."
+            + "follow_clock() in a running application, or sync_time=True in pytest."
         api.shared.hints.append("\(cause). \(advice)")
         if !api.options.acceptsDatesOfWallClock, api.markTriggered(quirk) { throw problem }
         api.differences.note(quirk.name, .status(problem.status)) {
