@@ -18,7 +18,7 @@ func TestAPanicFailsTheWebhookUnlessTheResponseWasFlushed(t *testing.T) {
 		"flushed": {func(response http.ResponseWriter) { response.(http.Flusher).Flush() }, 200},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := New(t)
+			w := New(t, Options{AcceptDifferences: []string{"webhook-failed"}})
 			w.DeliverTo(http.HandlerFunc(func(response http.ResponseWriter, _ *http.Request) {
 				if w.Now().Day() == 2 {
 					each.begin(response)

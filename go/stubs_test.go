@@ -75,7 +75,8 @@ func TestTasksMoveByHand(t *testing.T) {
 		output      string
 	}{{3, 0, "full"}, {2, 1, ""}} {
 		var id string
-		w.API("POST", "jobs", []object{{"projectId": 123, "timezone": "UTC", "createdBy": "me", "spec": "@daily"}}, &id)
+		job := object{"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "@daily"}
+		w.API("POST", "jobs", []object{job}, &id)
 		w.MoveTask(id, 1, "")
 		w.MoveTask(id, end.state, end.output)
 		equal(t, len(w.Jobs()), end.jobs)

@@ -260,7 +260,7 @@ func TestASeedMayBeLargerThanOtherBodies(t *testing.T) {
 }
 
 func TestResetReturnsToTheOptionsAndKeepsTheHandler(t *testing.T) {
-	w := New(t, Options{Now: start.Add(day), APILevel: "1.0", AcceptDifferences: []string{"missing-handler"}})
+	w := New(t, Options{Now: start.Add(day), APILevel: "1.0", AcceptDifferences: []string{"webhook-failed"}})
 	w.DeliverTo(http.NotFoundHandler(), "/hook")
 	for round := 0; round < 2; round++ {
 		var settings struct{ APILevel string }

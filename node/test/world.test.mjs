@@ -170,7 +170,7 @@ test("faults", async (t) => {
 test("delivery to a handler, under mocked timers and fetch", async (t) => {
   t.mock.timers.enable();
   t.mock.method(globalThis, "fetch", () => assert.fail());
-  const world = await newWorld(t), got = [];
+  const world = await newWorld(t, { acceptDifferences: ["webhook-failed"] }), got = [];
   async function handler(request, response) {
     got.push([request.url, request.headers["x-webhook-secret"], JSON.parse(await text(request)).job.data]);
     if ((await world.now()).getUTCDate() === 2) throw new Error("no tea");
@@ -248,7 +248,7 @@ describe("every kind of handler gets the webhook and sets the status", () => {
 });
 
 test("a target that cannot respond is an error", async (t) => {
-  const world = await newWorld(t);
+  const world = await newWorld(t, { acceptDifferences: ["webhook-failed"] });
   await assert.rejects(world.deliverTo(createServer()), /deliverTo takes/);
   await world.deliverTo({ fetch() {} }, "/hook");
   await dailyJob(world);
@@ -370,7 +370,7 @@ for (
 }
 
 test("a webhook whose handler closes the kept connection is not sent again", async (t) => {
-  const world = await newWorld(t);
+  const world = await newWorld(t, { acceptDifferences: ["webhook-failed"] });
   let calls = 0;
   await world.deliverTo((request, response) => ++calls === 2 ? request.socket.destroy() : response.end(), "/due");
   await dailyJob(world);

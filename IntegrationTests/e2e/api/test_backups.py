@@ -164,7 +164,8 @@ def test_backup_and_restore(scheduler0_mock):
 
 def test_a_strict_and_swept_run_passes_and_leaves_no_backup(pytester):
     pytester.makepyfile(script=SCRIPT, test_script=TESTS)
-    result = pytester.runpytest_subprocess("-s", "--scheduler0-mock-strict", "--scheduler0-mock-sweep")
+    accept = "--scheduler0-mock-accept-difference=backups-belong-to-system"
+    result = pytester.runpytest_subprocess("-s", "--scheduler0-mock-strict", "--scheduler0-mock-sweep", accept)
     assert (result.ret, "real-server" in result.stdout.str()) == (0, False)
     file = Path(result.stdout.str().partition("written to ")[2].splitlines()[0])
     assert not file.parents[2].exists() and not (pytester.path / "backups").exists()

@@ -22,8 +22,7 @@ from scheduler0_mock import Server
 PAGE = (ROOT / "docs/differences.md").read_text(encoding="utf-8")
 SILENT_SECTION = PAGE.split("## Quirks that never warn")[1].split("\n## ")[0]
 NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`", SILENT_SECTION, re.MULTILINE)) | {
-    "outcomes-have-no-identity", "double-body", "followers-answer-twice", "settings-without-model",
-    "restore-keeps-clock", "backups-belong-to-system",
+    "outcomes-have-no-identity", "double-body", "followers-answer-twice", "restore-keeps-clock",
 }
 AUTHOR = {"createdBy": "t", "modifiedBy": "t"}
 HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/hook", "webhookMethod": "POST", **AUTHOR}
@@ -129,6 +128,7 @@ def run(server, steps, settings):
         webhooks = send("GET", "__admin/sinks/hook?limit=1000")[1]["received"]
         seen.append(sorted(json.dumps([webhook["at"], webhook["body"]]) for webhook in webhooks))
         listed = {entry["name"] for entry in send("GET", "__admin/differences")[1]["differences"]}
+        listed.discard("update-replaces-job")  # The profile `server` does not have it.
         return seen, listed | (in_headers & {"executor-update-answers-first", "runs-after-end-date"})
 
 

@@ -166,8 +166,8 @@ def test_a_library_with_a_copy_does_not_burden_its_users(tmp_path):
     assert "scheduler0mock" not in (user / "go.mod").read_text()
 
 
-def test_a_forgotten_path_gets_a_warning(module):
+def test_a_forgotten_path_fails_the_test(module):
     sample = samples("go")[0].replace('"/hooks/report"', '""').replace("reports != 7", "reports != 0")
     (module / "app_test.go").write_text(sample)
-    output = succeed(module, "go", "test", SCHEDULER0_MOCK_STRICT="1")
-    assert len(re.findall(r"warning: .*7 of executor 456's webhooks .*DeliverTo\(", output)) == 1, output
+    code, output = run(module, "go", "test", SCHEDULER0_MOCK_STRICT="")
+    assert code == 1 and "missing-handler: executor 456's webhooks went to a sink" in output, output

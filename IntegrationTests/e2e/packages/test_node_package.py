@@ -215,8 +215,8 @@ def test_a_reproduction_runs_one_test(project):
     assert (code, "# pass 0\n# fail 1" in output) == (1, True), output
 
 
-def test_a_forgotten_path_gets_a_warning(project):
+def test_a_forgotten_path_fails_the_test(project):
     sample = samples("js")[0].replace(', "/hooks/report"', "").replace("reports, 7", "reports, 0")
     (project / "path.test.js").write_text(sample)
-    output = succeed(project, "node", "path.test.js", SCHEDULER0_MOCK_STRICT="1")
-    assert len(re.findall(r"warning: .*7 of executor 456's webhooks .*deliverTo\(", output)) == 1, output
+    code, output = run(project, "node", "path.test.js", SCHEDULER0_MOCK_STRICT="")
+    assert code == 1 and "missing-handler: executor 456's webhooks went to a sink" in output, output

@@ -44,7 +44,7 @@ const assert = require("node:assert"), express = require("express");
 const test = globalThis.test ?? require("node:test"), { withWorld } = require("scheduler0-mock");
 const HANDLERS = {
   throws: () => () => assert.equal(1, 2),
-  caught: (status) => express().use(assert.fail).use((error, _, response, next) => response.sendStatus(status)),
+  caught: (status) => express().use(() => assert.fail()).use((error, _, response, next) => response.sendStatus(status)),
   fetch: (status) => (request) => new Response(null, { status }),
   drops: () => (request, response) => request.socket.destroy(),
 };

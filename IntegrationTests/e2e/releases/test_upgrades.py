@@ -34,6 +34,15 @@ def each_file(name, *companions):
     return pytest.mark.parametrize("file", list(files.values()), ids=lambda file: str(file.relative_to(RELEASES)))
 
 
+@pytest.fixture(autouse=True)
+def default_profile_of_the_release(request):
+    """The files of a release whose default was not `documented` are opened with today's defaults."""
+    parameters = request.node.callspec.params if hasattr(request.node, "callspec") else {}
+    release = parameters["file"].parent if "file" in parameters else parameters.get("release", RELEASES)
+    if (release / "state.json").exists() and '"profile":"realistic"' in (release / "state.json").read_text():
+        request.getfixturevalue("no_options")
+
+
 def known_fields(new, old):
     """`new` without the fields that were added since `old` was written."""
     if isinstance(old, dict) and isinstance(new, dict):
@@ -211,6 +220,13 @@ def test_a_released_profile_file_gives_the_same_settings(file):
         assert known_fields(server.world().call("GET", "settings"), before) == before
 
 
+def seen_statuses(coverage):
+    """The totals of the coverage follow today's OpenAPI document, so only what was seen must stay."""
+    counts = {(row["operationId"], each["status"]): each["count"] for row in coverage["rows"] for each in row["documented"]}
+    totals = {name: coverage[name]["seen"] for name in ("statuses", "operations")}
+    return {key: count for key, count in counts.items() if count}, totals
+
+
 @each_file("report.json.gz")
 def test_a_released_json_report_keeps_every_field(cli, tmp_path, file):
     unpack(file.parent, tmp_path)
@@ -218,7 +234,9 @@ def test_a_released_json_report_keeps_every_field(cli, tmp_path, file):
     result = cli("report", "report.json", "--report", "json=merged.json")
     assert result.returncode == 1, result.stderr
     del before["verdict"]  # A sentence, which may be reworded.
-    assert known_fields(json.loads((tmp_path / "merged.json").read_text()), before) == before
+    after = json.loads((tmp_path / "merged.json").read_text())
+    assert seen_statuses(after.pop("coverage")) == seen_statuses(before.pop("coverage"))
+    assert known_fields(after, before) == before
 
 
 @each_release

@@ -31,7 +31,6 @@ def asserts(webhook):
 
 MISTAKES = {{
     "cron-seconds-first": lambda world: send(world, "jobs", {{**JOB, "spec": "0 9 * * *"}}),
-    "retry-max-three": lambda world: send(world, "jobs", {{**JOB, "retryMax": 5}}),
     "webhook-failed": lambda world: run(world, asserts),
     "missing-handler": lambda world: run(world, lambda environ, start_response: []),
     "unknown-route": lambda world: send(world, "job/1"),
@@ -126,7 +125,7 @@ def test_only_the_mistakes_fail_and_each_says_how_to_accept_it(pytester, prefix)
     command = [*prefix, sys.executable, "-m", "pytest", "-q", "-rfE"]
     result = pytester.run(*command)
     failed = [line.split("::")[1].split()[0] for line in result.outlines if line.startswith(("FAILED", "ERROR"))]
-    assert len(failed) == 13 and all(name.startswith("test_wrong") for name in failed), failed
+    assert len(failed) == 12 and all(name.startswith("test_wrong") for name in failed), failed
     for name in (each[len("test_wrong["):-1] for each in failed if "[" in each):
         assert f'accept_difference="{name}"' in result.stdout.str()
     assert "AssertionError: assert 1 == 7" in result.stdout.str()
@@ -162,8 +161,8 @@ RAW_TEST = "curl -s -X PUT -d '{\"options\":{}}' $SCHEDULER0_BASE_URL/worlds/a/_
     ([], "", curl("api/v1/jobs", JOB), 0),
     ([], "1", curl("api/v1/jobs", JOB), 1),
     (["--strict", "--profile=server"], "", curl("api/v1/jobs", JOB), 1),
-    ([], "", curl("api/v1/jobs", {**JOB, "retryMax": 5}), 1),
-    (["--api-level=1.0"], "", curl("api/v1/jobs", {**JOB, "retryMax": 5}), 0),
+    ([], "", curl("api/v1/jobs", {**JOB, "retryMax": 5}), 0),
+    ([], "", curl("api/v1/jobs", {**JOB, "spec": "0 9 * * *"}), 1),
     ([], "", curl("api/v1/job/1"), 1),
     ([], "", RAW_TEST + curl("worlds/a/api/v1/job/1"), 1),
     ([], "0", curl("api/v1/job/1"), 0),

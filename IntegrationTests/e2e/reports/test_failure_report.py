@@ -41,6 +41,9 @@ def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
     world.sink("quickstart").answer(200, 422)
     world.advance(days=3)
     assert report(world).splitlines() == [
+        "webhooks that failed:",
+        "  2026-01-03T09:00:00Z job 1 to the sink quickstart: answered 422, 2 times",
+        '      {"received":true}',
         "clock: frozen, 2026-01-04T00:00:00Z; next run 2026-01-04T09:00:00Z",
         "requests:",
         "  503 POST /jobs  (fault status)",
@@ -49,9 +52,6 @@ def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
         "      404 page not found",
         '      did you mean GET /api/v1/jobs: "jbos" should be "jobs"?',
         "webhooks that arrived: 1 at the sink quickstart",
-        "webhooks that failed:",
-        "  2026-01-03T09:00:00Z job 1 to the sink quickstart: answered 422, 2 times",
-        '      {"received":true}',
         "faults:",
         "  status: applied once, 0 left",
     ]
@@ -83,7 +83,7 @@ def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
     assert "the application's shows 2020-06-01T00:00:00Z" in last and "clocks differ" not in "".join(others)
     send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-06-02T00:00:00Z"}])
     text = report(world, "?applicationTime=2020-06-01T00:00:00Z")
-    assert "sent 2020-06-02T00:00:00Z" in text.splitlines()[1] and text.count("clocks differ") == 1
+    assert "sent 2020-06-02T00:00:00Z" in text.splitlines()[0] and text.count("clocks differ") == 1
     soon = (datetime.now(timezone.utc) + timedelta(hours=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
     send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": soon}])
     assert f"sent {soon}, which is near the wall clock\n  Do this." in report(world, "?clockAdvice=Do%20this.")
@@ -92,16 +92,15 @@ def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
 @pytest.mark.scheduler0_mock(profile="server")
 def test_the_quirks_that_a_test_met_are_listed(scheduler0_mock):
     def met():
-        lines = report(scheduler0_mock).partition("that the test met:\n")[2].splitlines()
-        return [line.split(":")[0].strip() for line in lines[::2]]
+        return report(scheduler0_mock).partition("differences` explains: ")[2].split()
 
     assert met() == []
     send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "0 9 * * *"}])
     send(scheduler0_mock, "GET", "/api/v1/jobs/1")
-    assert met() == ["cron-seconds-first", "first-run-at-once"]
+    assert met() == ["cron-seconds-first,", "first-run-at-once"]
     assert "as the real server does:\n  zero-dates" in report(scheduler0_mock)
     send(scheduler0_mock, "GET", "/api/v1/healthcheck")
-    assert met() == ["cron-seconds-first", "first-run-at-once", "zero-dates", "last-execution-unset"]
+    assert met() == ["cron-seconds-first,", "first-run-at-once,", "zero-dates,", "last-execution-unset"]
     scheduler0_mock.reset()
     assert met() == []
 

@@ -29,8 +29,9 @@ CORRECT = START + """
     lambda: {"start_date": datetime.now(timezone.utc).isoformat()},
 ])
 def test_a_refusal(scheduler0_mock, changes):
-    with pytest.raises(requests.HTTPError, match="400"):
+    with pytest.raises(requests.HTTPError) as caught:
         create(scheduler0_mock, **changes() if callable(changes) else changes)
+    assert caught.value.response.status_code == 400
 
 def test_in_a_shared_world(scheduler0_mock_server):
     test_a_refusal(scheduler0_mock_server.world("shared"), {"retry_max": 5})
@@ -77,7 +78,7 @@ def test_code_that_handles_production_passes_and_the_summary_names_each_refusal_
 
 def test_a_refusal_fails_strict_mode(pytester):
     pytester.makepyfile(CORRECT)
-    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-k", "test_a_refusal")
+    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-k", "changes or lambda")
     result.assert_outcomes(failed=4)
 
 
@@ -187,7 +188,11 @@ def test_a_report_says_how_to_begin_without_the_sample_data(world):
     assert "sample data" not in str(report(world))
     assert RawWorld(world.url).api("GET", "projects")["total"] == 1
     assert '{"projects": [], "executors": []}' in "".join(report(world))
-    world.load({"projects": [], "executors": []})
+
+
+@pytest.mark.scheduler0_mock(seed={"projects": [], "executors": []})
+def test_that_seed_has_a_login_and_no_sample_data(scheduler0_mock):
+    world = scheduler0_mock
     assert world.client().list_projects()["data"]["total"] == 0
 
 

@@ -38,6 +38,7 @@ def warnings(world):
 
 
 def test_one_entry_counts_the_prompts_of_every_route(world):
+    world.settings(quirks={"cron-seconds-first": False})
     for path in ("ai/prompt", "ai/schedule", "prompt"):
         assert send(world, f"{RISKY} with token=hush-hush-hush", path).ok
         assert send(world, f"Please {RISKY}.", path).ok

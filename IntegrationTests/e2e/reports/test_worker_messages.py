@@ -97,7 +97,9 @@ def test_failed_and_skipped_rows_are_named_and_requests_keep_their_order(schedul
 @seeded(HOURLY)
 def test_a_workers_job_can_be_paused_across_a_run(scheduler0_mock):
     for status, hours in (("inactive", 2), ("active", 0)):
-        update = {"projectId": 123, "modifiedBy": "me", "status": status}
+        update = {"projectId": 123, "modifiedBy": "me", "spec": HOURLY["spec"], "status": status}
+        if status == "inactive":
+            update["startDate"] = HOURLY["startDate"]
         assert api(scheduler0_mock, "PUT", "/api/v1/jobs/1", update).ok
         scheduler0_mock.advance(hours=hours, minutes=1)
     assert differences(scheduler0_mock) == {}
