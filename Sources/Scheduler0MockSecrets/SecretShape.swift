@@ -47,6 +47,10 @@ package enum SecretShape {
         let words = parts.joined().filter { $0[0].isLetter }
         if words.count == 1, words[0].count <= 8 { return false }
         let hasFewNumbers = parts.allSatisfy { $0.count { $0[0].isDigit } <= 1 }
+        let (capitals, letters) = (segment.count(where: \.isCapital), segment.count(where: \.isLetter))
+        let isCamelCase =
+            4 * capitals <= letters && !zip(segment, segment.dropFirst()).contains { $0.isCapital && $1.isCapital }
+        guard isCamelCase || capitals == letters && !segment.contains(where: \.isDigit) else { return true }
         return !(hasFewNumbers && words.allSatisfy { $0.count <= 15 } && canBeSpoken(words, lettersPerWord: 3.5))
     }
 

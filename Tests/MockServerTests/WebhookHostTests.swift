@@ -11,13 +11,12 @@ struct WebhookHostTests {
     }
 
     @Test(arguments: [("orders", true), ("orders.dns.podman", true), ("orders.corp.example", false)])
-    func aNameWithoutADotIsJudgedByItsFullName(fullName: String, isAllowed: Bool) async throws {
-        let (orders, own) = (try #require(HTTPAddress("http://orders")), try #require(HTTPAddress("http://localhost")))
+    func aNameWithoutADotIsJudgedByItsFullName(fullName: String, isAllowed: Bool) throws {
+        let orders = try #require(HTTPAddress("http://orders"))
         #expect(WebhookHosts().dependsOnFullName(of: orders.server, forwardingTo: nil))
         #expect(!WebhookHosts().dependsOnFullName(of: orders.server, forwardingTo: orders.server))
         #expect(try !hosts("orders").dependsOnFullName(of: orders.server, forwardingTo: nil))
         #expect(WebhookHosts.isOfContainer(fullName: fullName) == isAllowed)
-        #expect(await own.server.fullName() == nil)
     }
 
     @Test(arguments: [

@@ -39,7 +39,7 @@ def follow_clock(url: Optional[str] = None) -> None:
     except PackageNotFoundError:
         is_usable = False
     if not is_usable:  # Earlier releases stop the monotonic clock too.
-        raise MockError("follow_clock() needs time-machine 3, and so Python 3.10: pip install 'time-machine>=3'")
+        raise MockError("follow_clock() needs time-machine 3: pip install 'time-machine>=3' (Python 3.10 or later)")
     _follower = _Follower(url or os.environ.get("SCHEDULER0_BASE_URL") or os.environ.get("SCHEDULER0_MOCK_URL"))
     _follower.start()
     os.register_at_fork(after_in_child=_follower.start)

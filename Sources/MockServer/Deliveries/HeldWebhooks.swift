@@ -30,6 +30,19 @@ final class HeldWebhooks {
         return launched.filter { !$0.isInProcess }
     }
 
+    /// Returns whether the call waits for webhooks. The caller must then lower `waitingCalls` at its end.
+    func release(for call: ControlCall, _ properties: ControlProperties, in actor: isolated WorldActor) async -> Bool {
+        let changesHandler = properties.effect == .setsForwarding && !isEmpty
+        guard properties.movesClock || changesHandler || call.parameters.has("atLeast") else { return false }
+        waitingCalls += 1
+        if !isEmpty { actor.webhooks.start(in: actor) }
+        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
+        if changesHandler {
+            _ = await actor.moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
+        }
+        return true
+    }
+
     func drop(where isUnwanted: (Delivery.ID) -> Bool) {
         held.removeAll { isUnwanted($0.id) }
         if held.isEmpty { _ = take() }
@@ -38,20 +51,5 @@ final class HeldWebhooks {
     private func take() -> [Delivery] {
         timer.take()?.cancel()
         return exchange(&held, with: [])
-    }
-}
-
-extension WorldActor {
-    /// Returns whether the call waits for webhooks. The caller must then lower `waitingCalls` at its end.
-    func releaseHeldWebhooks(for call: ControlCall, _ properties: ControlProperties) async -> Bool {
-        let changesHandler = properties.effect == .setsForwarding && !webhooks.held.isEmpty
-        guard properties.movesClock || changesHandler || call.parameters.has("atLeast") else { return false }
-        webhooks.held.waitingCalls += 1
-        if !webhooks.held.isEmpty { webhooks.start(in: self) }
-        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
-        if changesHandler {
-            _ = await moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
-        }
-        return true
     }
 }

@@ -82,7 +82,7 @@ actor WorldActor {
         guard properties.isObserved else { return await handler(self) }
         if let refusal = world.errorBeforeStoring(call) { return refusal.response }
         if properties.movesClock, properties.isRecorded, !call.body.flag("dryRun") { world.revealNewJobs() }
-        let waitsForWebhooks = await releaseHeldWebhooks(for: call, properties)
+        let waitsForWebhooks = await webhooks.held.release(for: call, properties, in: self)
         defer { if waitsForWebhooks { webhooks.held.waitingCalls -= 1 } }
         let input = begin(.control(call, properties))
         let handled = await handler(self)
