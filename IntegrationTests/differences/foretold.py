@@ -34,7 +34,10 @@ def run(arguments, options, quirks=None):
         end = subprocess.run(command + tests, env=environment, capture_output=True, text=True, timeout=300)
         if not file.exists():
             sys.exit(f"the tests did not run:\n{end.stdout}\n{end.stderr}")
-        return json.loads(file.read_text())
+        outcomes = json.loads(file.read_text())
+        for test in outcomes.values():  # The profile `server` does not have this quirk.
+            test["told"] = [quirk for quirk in test["told"] if quirk != "update-replaces-job"]
+        return outcomes
 
 
 def check(arguments):
@@ -50,7 +53,7 @@ def check(arguments):
         if explained[name]["passed"] != test["passed"]:
             there = "green" if test["passed"] else f"red ({test['error']})"
             faults.append(f"{name}: {there} under --profile server, but not by {told[name] or 'anything told'}")
-        if test["told"] != [quirk for quirk in told[name] if quirk == "cron-seconds-first"]:
+        if test["told"]:
             faults.append(f"{name}: told under --profile server: {test['told']}")
 
     for number in range(max(map(len, told.values()))):
