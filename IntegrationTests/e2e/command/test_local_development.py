@@ -57,7 +57,7 @@ def add_jobs(world, url="https://app.invalid/hooks/remind?v=2", count=1, **field
 
 def test_the_guides_commands_work(no_options, scheduler0_mock, app, tmp_path):
     add_jobs(scheduler0_mock)
-    export, serve, commands = blocks("sh")
+    export, serve, commands, _ = blocks("sh")
     shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "KEY": "api-key", "SECRET": "api-secret"}}
     subprocess.run(["sh", "-ec", export.replace("https://staging.example", scheduler0_mock.url)], check=True, **shell)
     serve = serve.replace("http://localhost:3000", app.url).split() + ["--port", "0"]

@@ -85,7 +85,8 @@ def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
 
         with gateway(respond) as front:
             profile, printed = calibrate(front.url, file, *TEST_KEY)
-    assert [name for name, is_present in profile["quirks"].items() if not is_present] == ["empty-page-is-null"]
+    absent = [name for name, is_present in profile["quirks"].items() if not is_present]
+    assert absent == ["empty-page-is-null", "update-replaces-job"]
     for name in ["executor-required", "dates-need-offset", "order-by-modified-by-fails", "cron-seconds-first"]:
         assert re.search(rf"^{name} +undecided +fits neither", printed, re.MULTILINE)
 

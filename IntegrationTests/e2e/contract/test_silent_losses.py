@@ -63,7 +63,7 @@ def test_a_server_that_reads_only_the_first_chunk_is_found(contract):
     def handler(request, url):
         return replace(request, body=request.chunks[0] if request.chunks else request.body).send(url)
 
-    result = contract(our_document(), "--only", "bodies", routes=["PUT /jobs/{id}"], handler=handler)
+    result = contract(our_document(), "--only", "bodies", "--report=text=-", routes=["PUT /jobs/{id}"], handler=handler)
     assert "1. BREACH updateJob reads a chunked body" in result.text
     assert "-H 'Transfer-Encoding: chunked'" in result.text
 

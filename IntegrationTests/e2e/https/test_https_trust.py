@@ -119,11 +119,11 @@ def test_the_failure_report_names_a_rejected_certificate(pytester):
         import contextlib, requests
 
         def test_raised(scheduler0_mock):
-            requests.get(scheduler0_mock.url)
+            requests.get(scheduler0_mock.url, verify=requests.certs.where())
 
         def test_swallowed(scheduler0_mock):
             with contextlib.suppress(requests.RequestException):
-                requests.get(scheduler0_mock.url)
+                requests.get(scheduler0_mock.url, verify=requests.certs.where())
             assert scheduler0_mock.jobs()
 
         def test_another_cause(scheduler0_mock):

@@ -29,4 +29,4 @@ def test_a_recipe_fails_as_described_and_its_recording_replays(tmp_path, number)
     outputs = done.stdout.split("\0")
     for (command, _, expected), output in zip(lines, outputs):
         assert expected in output, command
-    assert re.search(r"^1 .* api +(GET|POST) /api/v1/\S+ +\d{3}$", outputs[-3], re.M), outputs[-3]
+    assert re.search(r"^1 .* api +(GET|POST) /api/v1/\S+ +\d{3}(, fault .*)?$", outputs[-3], re.M), outputs[-3]

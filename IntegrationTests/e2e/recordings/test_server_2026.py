@@ -74,6 +74,8 @@ WARNINGS = {
     "zone-and-update": ["runs-after-end-date"],
     "zone-and-z": ["zulu-dates-are-local"],
 }
+# The recorded node has the patch that keeps what an update omits.
+OF_THE_NODE = {"update-replaces-job": False}
 # No profile imitates these, so both warn of them.
 CRASHES = {
     "finished-jobs-crash-server": ["feature-3-after-one-time", "restart-after-reactivation"],
@@ -93,7 +95,7 @@ def play(request):
         @functools.cache
         def run(name, profile):
             timeline = Play(f"{server.url}/worlds/{profile}-{name}", TIMELINES[name]["timeline"])
-            timeline.admin("PUT", "/settings", {"profile": profile})
+            timeline.admin("PUT", "/settings", {"profile": profile, "quirks": OF_THE_NODE})
             return timeline.run()
 
         selected = [name for name in SLOW if any(item.name.endswith(f"[{name}]") for item in request.session.items)]
@@ -156,7 +158,7 @@ def test_jobs_run_as_recorded(play, name):
     assert_only_intended(
         f"timelines/{name}", differing_places(f"timelines/{name}", TIMELINES[name]["recording"], happened)
     )
-    assert {warning["name"] for warning in warnings} == {*CRASHES, "cron-seconds-first"} & {*WARNINGS.get(name, [])}
+    assert {warning["name"] for warning in warnings} == {*CRASHES} & {*WARNINGS.get(name, [])}
 
 
 @pytest.mark.parametrize("name", TIMELINE_NAMES)

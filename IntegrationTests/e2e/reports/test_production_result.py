@@ -78,7 +78,7 @@ def test_code_that_handles_production_passes_and_the_summary_names_each_refusal_
 
 def test_a_refusal_fails_strict_mode(pytester):
     pytester.makepyfile(CORRECT)
-    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-k", "changes or lambda")
+    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "test_a_refusal_fails_strict_mode.py::test_a_refusal")
     result.assert_outcomes(failed=4)
 
 
@@ -187,10 +187,10 @@ def test_a_report_explains_a_task_that_was_last_read_without_output_and_only_nam
 def test_a_report_says_how_to_begin_without_the_sample_data(world):
     assert "sample data" not in str(report(world))
     assert RawWorld(world.url).api("GET", "projects")["total"] == 1
-    assert '{"projects": [], "executors": []}' in "".join(report(world))
+    assert '{"accounts": [{"id": 123}], "credentials": [{"apiKey": "api-key"}]}' in "".join(report(world))
 
 
-@pytest.mark.scheduler0_mock(seed={"projects": [], "executors": []})
+@pytest.mark.scheduler0_mock(seed={"accounts": [{"id": 123}], "credentials": [{"apiKey": "api-key"}]})
 def test_that_seed_has_a_login_and_no_sample_data(scheduler0_mock):
     world = scheduler0_mock
     assert world.client().list_projects()["data"]["total"] == 0

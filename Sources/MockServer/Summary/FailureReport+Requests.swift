@@ -79,7 +79,7 @@ extension FailureReport {
         guard requests.contains(where: \.row.notes.listsSampleRow) else { return [] }
         return [
             "the world began with sample data, which a list has returned: project 123 and executor 456",
-            #"  To begin without them, give the test the seed {"projects": [], "executors": []}."#,
+            #"  To begin without them, use the seed {"accounts": [{"id": 123}], "credentials": [{"apiKey": "api-key"}]}."#,
         ]
     }
 
