@@ -65,9 +65,9 @@ def test_xctest_reports_and_saves_exactly_the_failed_tests(tests, tmp_path):
     assert len(list((tmp_path / "saved").iterdir())) == 2
 
 
-def test_a_forgotten_path_gets_a_warning(tests, tmp_path):
-    output = succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", "forgottenPath", SCHEDULER0_MOCK_STRICT="1")
-    assert len(re.findall(r"warning: .*7 of executor 456's webhooks .*path: ", output)) == 1, output
+def test_a_forgotten_path_fails_the_test(tests, tmp_path):
+    code, output = run(tmp_path, tests, *SWIFT_TESTING, "--filter", "forgottenPath", SCHEDULER0_MOCK_STRICT="")
+    assert code == 1 and "missing-handler: executor 456's webhooks went to a sink" in output, output
 
 
 def test_exec_fails_on_a_difference(tests, tmp_path):

@@ -222,7 +222,8 @@ def test_a_released_profile_file_gives_the_same_settings(file):
 
 def seen_statuses(coverage):
     """The totals of the coverage follow today's OpenAPI document, so only what was seen must stay."""
-    counts = {(row["operationId"], each["status"]): each["count"] for row in coverage["rows"] for each in row["documented"]}
+    rows = coverage["rows"]
+    counts = {(row["operationId"], each["status"]): each["count"] for row in rows for each in row["documented"]}
     totals = {name: coverage[name]["seen"] for name in ("statuses", "operations")}
     return {key: count for key, count in counts.items() if count}, totals
 

@@ -20,7 +20,8 @@ OLD = [
 
 @pytest.fixture
 def world(scheduler0_mock):
-    scheduler0_mock.call("PUT", "test", {"report": True, "options": {"acceptDifferences": ["missing-handler", "webhook-failed"]}})
+    options = {"acceptDifferences": ["missing-handler", "webhook-failed"]}
+    scheduler0_mock.call("PUT", "test", {"report": True, "options": options})
     return scheduler0_mock
 
 

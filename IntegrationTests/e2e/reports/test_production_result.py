@@ -77,8 +77,8 @@ def test_code_that_handles_production_passes_and_the_summary_names_each_refusal_
 
 
 def test_a_refusal_fails_strict_mode(pytester):
-    pytester.makepyfile(CORRECT)
-    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "test_a_refusal_fails_strict_mode.py::test_a_refusal")
+    pytester.makepyfile(test_it=CORRECT)
+    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "test_it.py::test_a_refusal")
     result.assert_outcomes(failed=4)
 
 

@@ -56,7 +56,8 @@ def start(tmp_path):
 
 def test_the_table_has_every_setting():
     control = json.loads((ROOT / "Sources/MockCore/Control/control.json").read_text())
-    assert {*TABLE, "apiLevelIsAssumed", "likeProduction"} == control["components"]["schemas"]["Settings"]["properties"].keys()
+    settings = control["components"]["schemas"]["Settings"]["properties"]
+    assert {*TABLE, "apiLevelIsAssumed", "likeProduction"} == settings.keys()
 
 
 @pytest.mark.parametrize("source", ["ini file", "option", "variable"])
