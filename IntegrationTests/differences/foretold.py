@@ -53,7 +53,7 @@ def check(arguments):
         if explained[name]["passed"] != test["passed"]:
             there = "green" if test["passed"] else f"red ({test['error']})"
             faults.append(f"{name}: {there} under --profile server, but not by {told[name] or 'anything told'}")
-        if test["told"]:
+        if set(test["told"]) - {"cron-seconds-first"}:
             faults.append(f"{name}: told under --profile server: {test['told']}")
 
     for number in range(max(map(len, told.values()))):

@@ -330,11 +330,11 @@ def test_due(scheduler0_mock, app):
     assert "\x1b" not in text and not [line for line in text.splitlines() if line.lstrip().startswith("::")]
 
 
-def test_an_assertion_that_an_error_handler_takes_counts_unless_it_is_a_validation(fails, no_options):
+def test_the_status_of_an_error_handler_decides(fails, no_options):
     text = fails("""
 import flask, pytest
 
-@pytest.mark.parametrize("status", [400, 500])
+@pytest.mark.parametrize("status", [200, 400])
 def test_due(scheduler0_mock, status):
     def due():
         assert False, f"no card for {status}"
@@ -346,7 +346,7 @@ def test_due(scheduler0_mock, status):
     scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *"})
     scheduler0_mock.advance(days=1)
 """, passed=1, failed=1)
-    assert "failed in the webhook handler: AssertionError: no card for 500" in text
+    assert "webhook-failed" in text and "got 400: sorry" in text
 
 
 def test_a_sessions_world_shows_only_the_exceptions_of_the_failed_test(fails):

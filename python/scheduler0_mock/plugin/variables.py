@@ -53,6 +53,13 @@ def _server(url: Optional[str]) -> object:
     return url
 
 
+class _Refusal:
+    def pytest_runtest_setup(self, item: pytest.Item) -> None:
+        """This runs after a test is skipped, and before its first fixture."""
+        if "scheduler0_mock_worlds" in getattr(item, "fixturenames", ()):
+            fail(_OVERWRITTEN)
+
+
 class Variables:
     """A pytest plugin that sets the variables as soon as it is created."""
 
@@ -62,7 +69,7 @@ class Variables:
         self._has_fixed_url = bool(environment_lines(config))
         self._of_run, self._of_test = pytest.MonkeyPatch(), pytest.MonkeyPatch()
         config.add_cleanup(self._of_run.undo)
-        self._has_world = self._is_overwritten = False
+        self._has_world = False
         #: The environment between tests. A variable that differs from it was set by a fixture, and stays.
         self._between_tests: Mapping[str, str] = {}
         given = os.environ.get(URL)
@@ -98,12 +105,8 @@ class Variables:
             from .run_servers import servers_of
 
             mocks = [option(self._config, "url"), *servers_of(self._config).urls]
-            self._is_overwritten = _server(url) not in map(_server, mocks)
-
-    def pytest_runtest_setup(self, item: pytest.Item) -> None:
-        """This runs after a test is skipped, and before its first fixture."""
-        if self._is_overwritten and "scheduler0_mock_worlds" in getattr(item, "fixturenames", ()):
-            fail(_OVERWRITTEN)
+            if _server(url) not in map(_server, mocks):
+                self._config.pluginmanager.register(_Refusal())
 
     def pytest_scheduler0_mock_world_ready(self, name: str, world: "World") -> None:
         """A named world gets the variables only until the fixture's own world is ready."""
