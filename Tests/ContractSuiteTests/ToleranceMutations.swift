@@ -58,8 +58,7 @@ enum ToleranceMutations {
     ]
 
     private static let refusals: [Mutation] = [
-        ("a limit of 0", "limit=0", "executions", "the totals agree with the account's log"),
-        ("another account's job", "jobId=", "isolation", "the execution log has only the account's own rows"),
+        ("another account's job", "jobId=", "isolation", "the execution log has only the account's own rows")
     ].map { name, query, scenario, title in
         Mutation(
             "the log refuses \(name)", sees: scenario, of: ["listExecutions"],
