@@ -42,6 +42,7 @@ def with_lifespan():
 
 
 @pytest.mark.parametrize("interface, make", [("asgi", FastAPI), ("wsgi", lambda: flask.Flask("shop"))])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_an_application_with_star_args_needs_the_interface_that_the_report_names(world, interface, make):
     app = with_route(make())
     world.deliver_to(lambda *args: app(*args), "/due")
@@ -59,6 +60,7 @@ def test_a_subclass_with_star_args_has_its_frameworks_interface(world):
     assert next_status(world) == 200
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_function_whose_decorator_supplies_an_argument_needs_the_interface(world):
     handler = functools.wraps(lambda webhook, session: None)(lambda webhook: 204)
     world.deliver_to(handler, "/due")
@@ -81,6 +83,7 @@ def test_the_lifespan_inside_a_middleware_is_told_from_its_twins(world):
         assert (next_status(world), loops[-1]) == (200, client.app_state["loop"])
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_hidden_lifespan_needs_the_argument_that_the_report_names(world):
     routes = {"http": with_lifespan()}
 
@@ -114,6 +117,7 @@ def test_a_given_loop_that_nobody_runs_is_run_and_left_open(world):
         assert not loop.is_closed()
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_trusted_host_needs_the_argument_that_the_report_names(world):
     app = TrustedHostMiddleware(with_route(FastAPI()), ["shop.invalid"])
     world.deliver_to(app, "/due")
@@ -191,6 +195,7 @@ def test_a_functions_headers_are_a_dict_that_ignores_case(world):
     assert ("Content-Type" in headers, headers.get("content-type", "none"), headers.get(1)) == (False, "none", None)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_function_that_fails_as_an_application_is_told_of_interface(world):
     world.deliver_to(lambda payload, db: payload["job"], "/due")
     assert (next_status(world), 'interface="function"' in report(world)) == (500, True)

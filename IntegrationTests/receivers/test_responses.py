@@ -51,6 +51,7 @@ def own(name, **attributes):
     (SimpleNamespace(status=500), 200),
     (False, 200),
 ])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_functions_result_decides_the_status(scheduler0_mock, result, status):
     daily(scheduler0_mock)
     for function in [lambda _: result, lambda _: asyncio.sleep(0, result)]:
@@ -78,6 +79,7 @@ async def async_chunks(error):
     (lambda error: litestar.response.Stream(async_chunks(error), status_code=202), 202),
     (lambda error: StreamingHttpResponse(chunks(error), status=202), 202),
 ])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_function_that_streams_is_run_to_its_end(scheduler0_mock, stream, status):
     daily(scheduler0_mock)
     scheduler0_mock.deliver_to(lambda _: stream(None))
@@ -103,6 +105,7 @@ def test_a_function_that_streams_is_run_to_its_end(scheduler0_mock, stream, stat
     (chunks(None), "half"),
     (fastapi.responses.StreamingResponse(async_chunks(None)), "half"),
 ])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_functions_body_is_in_the_delivery_log(scheduler0_mock, result, body):
     daily(scheduler0_mock)
     scheduler0_mock.deliver_to(lambda _: result)
@@ -204,6 +207,7 @@ def test_background_work_that_outlasts_the_timeout_is_no_failure(scheduler0_mock
     assert (next_status(scheduler0_mock), finished.wait(30)) == (202, True)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_handler_that_never_responds_times_out(scheduler0_mock):
     scheduler0_mock.settings(webhook_timeout="1s")
     scheduler0_mock.deliver_to(lambda _: asyncio.sleep(3600))

@@ -86,6 +86,7 @@ def test_the_handler_sees_the_same_webhook(world, stack, middleware, send, loop_
         assert (seen.thread is threading.current_thread()) == (stack == "coroutine" or not has_loop)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_the_handlers_exception_is_reported(world, stack, middleware):
     probe = Probe(LookupError("no card"))
     assert from_sync_test(world, build(stack, middleware, probe), has_lifespan=False).failed == 1
