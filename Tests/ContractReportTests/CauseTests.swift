@@ -125,6 +125,18 @@ struct CauseTests {
         #expect(TerminalReport(third).text.hasSuffix("GREEN: nothing new; 1 accepted\n"))
     }
 
+    @Test func aBaselineOfASplitCheckAcceptsOnlyWhatItLists() throws {
+        let entry: JSON = ["cause": "jobs: listed", "where": ["jobs: the whole check"]]
+        var report = try report()
+        report.baseline = try Baseline(parsing: JSON.object(["accepted": [entry]]).serialized())
+        for (part, hasFailed) in [("listed", false), ("unlisted", true)] {
+            var check = Check(name: part, scenario: "jobs", outcome: .passed)
+            check.formerNames = ["jobs: the whole check"]
+            _ = report.add(check, [Finding(exchange: exchange(), expectation: .init(expected: part, found: "other"))])
+            #expect(report.hasFailed == hasFailed)
+        }
+    }
+
     /// The entry lists the checks a and b. The run has only a, which comes this far and finds another violation.
     @Test(arguments: [
         (Check.Progress.notRun, ["jobs: a", "jobs: b"]), (.stopped, ["jobs: a", "jobs: b"]), (.complete, ["jobs: b"]),

@@ -28,11 +28,6 @@ package struct Baseline: Sendable, Hashable {
     /// The user's notes at the top level of the file.
     private var notes: JSONObject = [:]
 
-    /// The checks of earlier releases that would have stopped at an accepted violation in this run.
-    private var stoppedChecks: Set<String> = []
-    /// Whether a violation was accepted only because an earlier release would not have reached it.
-    package private(set) var hasAcceptedUnlisted = false
-
     package init() {}
 
     package init(parsing text: [UInt8]) throws(Fault) {
@@ -97,20 +92,8 @@ package struct Baseline: Sendable, Hashable {
     package var count: Int { Set(entries.map(\.cause)).count }
 
     /// Whether every cause of the finding is accepted at the place where it occurred.
-    ///
-    /// A check of an earlier release stopped at its first failure, so a baseline of that release cannot list what the
-    /// rest of the check would have found. The checks that replace that rest are therefore accepted as well,
-    /// unless they find a secret or a failed access check.
-    mutating func accepts(_ finding: Finding, in check: Check?) -> Bool {
-        let formerChecks = check?.formerNames ?? []
-        let matches = finding.causes.map { cause in entries.filter { $0.accepts(cause, in: check) } }
-        if !matches.contains(where: \.isEmpty) {
-            for entry in matches.joined() { stoppedChecks.formUnion(entry.places.intersection(formerChecks)) }
-            return true
-        }
-        guard !stoppedChecks.isDisjoint(with: formerChecks), finding.seriousness != .exposure else { return false }
-        hasAcceptedUnlisted = true
-        return true
+    func accepts(_ finding: Finding, in check: Check?) -> Bool {
+        finding.causes.allSatisfy { cause in entries.contains { $0.accepts(cause, in: check) } }
     }
 }
 

@@ -23,10 +23,8 @@ package struct Check: Sendable, Hashable {
     package var operationID: String?
     package var outcome: Outcome
     package var durationMilliseconds: Double
-    /// The full names of the checks of earlier releases that this one replaces, wholly or in part.
+    /// The full names of the checks that had its expectations in an earlier release.
     package var formerNames: [String] = []
-    /// The full names of the current checks that had its expectations in an earlier release.
-    package var splitFrom: [String] = []
     package var progress = Progress.notRun
 
     package init(
@@ -43,5 +41,5 @@ package struct Check: Sendable, Hashable {
     package var fullName: String { "\(scenario): \(name)" }
 
     /// Every name under which a baseline can list its violations.
-    var names: [String] { [fullName] + formerNames + splitFrom }
+    var names: [String] { [fullName] + formerNames }
 }

@@ -19,8 +19,7 @@ package struct OperationNames: Sendable {
         var named = check
         named.name = applied(toTitle: check.name)
         named.operationID = check.operationID.map(name)
-        named.formerNames += check.formerNames.map(applied(toTitle:))
-        named.splitFrom += check.splitFrom.map(applied(toTitle:)) + [check.fullName]
+        named.formerNames += check.formerNames.map(applied(toTitle:)) + [check.fullName]
         return named
     }
 

@@ -165,7 +165,7 @@ package struct Report: Sendable {
     }
 
     /// Returns the finding with the severity that this report's options, known deviations and baseline give it.
-    private mutating func judged(_ finding: Finding, in check: Check? = nil) -> Finding {
+    private func judged(_ finding: Finding, in check: Check? = nil) -> Finding {
         var finding = operationNames.applied(to: finding).settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
         finding.severity = isAccepted ? .accepted : chosenSeverity(of: finding)
@@ -192,8 +192,7 @@ package struct Report: Sendable {
     package func excuses(_ finding: Finding, in check: Check) -> Bool {
         var finding = finding
         finding.checkName = check.fullName
-        var copy = self
-        return copy.judged(finding, in: check).severity != .violation
+        return judged(finding, in: check).severity != .violation
     }
 
     /// Fails a run that the server has kept from reaching its end, whatever the baseline accepts.

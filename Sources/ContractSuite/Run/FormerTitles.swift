@@ -4,8 +4,7 @@ package import ContractReport
 package enum FormerTitles {
     static func added(to check: Check) -> Check {
         var check = check
-        check.formerNames = names(of: check)
-        check.splitFrom = origins[check.fullName, default: []].map { "\(check.scenario): \($0)" }
+        check.formerNames = names(of: check) + origins[check.fullName, default: []].map { "\(check.scenario): \($0)" }
         return check
     }
 

@@ -67,11 +67,6 @@ package struct Suite: Sendable {
             report.notes += leftovers + others
             if Task.isCancelled { report.notes.append("interrupted: not all scenarios ran") }
             if target.hadLoginInURL { report.notes.append("the login in the base URL was ignored") }
-            if report.baseline?.hasAcceptedUnlisted == true {
-                report.notes.append(
-                    "the baseline names checks that have since been split, and so accepts violations that it does not "
-                        + "list; review them, and write it again with --write-baseline")
-            }
             report.isWhole = isWhole
             report.outage = report.outage ?? availability.outage(of: operations, given: routes)
             if report.outage == nil { report.noteWhatIsGone() }
