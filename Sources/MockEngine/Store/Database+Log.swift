@@ -21,26 +21,53 @@ extension Database {
         sqlite3_file_control(connection, "main", SQLITE_FCNTL_PERSIST_WAL, &keepsFiles)
         sqlite3_wal_hook(
             connection,
-            { _, connection, _, pages in
-                if Database.isShortOfRoom(connection) {
-                    Database.emptyLog(connection)
-                } else if pages >= Database.longestLog {
-                    sqlite3_wal_checkpoint(connection, "main")
-                }
-                // The commit has succeeded even if the checkpoint failed.
+            { context, _, _, pages in
+                if let context { Unmanaged<Database>.fromOpaque(context).takeUnretainedValue().didCommit(pages) }
+                // The commit has succeeded even if a checkpoint fails.
                 return SQLITE_OK
-            }, nil)
+            }, Unmanaged.passUnretained(self).toOpaque())
+        // The file gets a number that no earlier copy of it has.
+        if hasLog, markLog() { restartLog() }
+    }
+
+    private func didCommit(_ loggedPages: CInt) {
+        if Self.isShortOfRoom(connection) {
+            emptyLog()
+        } else if loggedPages >= Self.longestLog, !isMarkingLog {
+            sqlite3_wal_checkpoint(connection, "main")
+            markLog()
+        }
     }
 
     /// Frees the log's disk space, including the space that a failed write took.
-    func emptyLog() { Self.emptyLog(connection) }
-
-    private static func emptyLog(_ connection: OpaquePointer?) {
+    func emptyLog() {
         var (pages, copied): (CInt, CInt) = (0, 0)
         // A passive checkpoint comes first, because a truncating one would wait for the log's readers.
         let code = sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_PASSIVE, &pages, &copied)
         guard code == SQLITE_OK, copied == pages else { return }
         sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
+    }
+
+    /// Writes the log into the file, and begins a new one.
+    func restartLog() {
+        emptyLog()
+        if hasLog { markLog() }
+    }
+
+    /// Writes the header into the log twice: with the number that the file has, and with the one that the next
+    /// checkpoint gives it. See ``LeftoverLog``.
+    @discardableResult
+    private func markLog() -> Bool {
+        isMarkingLog = true
+        defer { isMarkingLog = false }
+        do {
+            for number in [try count("PRAGMA application_id"), try newStampNumber()] {
+                try script("PRAGMA application_id = \(number)")
+            }
+            return true
+        } catch {
+            return false
+        }
     }
 
     private static func isShortOfRoom(_ connection: OpaquePointer?) -> Bool {

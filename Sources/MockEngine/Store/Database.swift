@@ -15,6 +15,7 @@ package final class Database {
     var refusesWrites = false
     /// Whether the file has a write-ahead log, which some file systems do not support.
     var hasLog = false
+    var isMarkingLog = false
     /// This is nil unless the file is tied to a worlds file.
     var stamp: Stamp?
 
@@ -75,8 +76,9 @@ package final class Database {
         guard code == SQLITE_OK else { throw failure(code, sql) }
     }
 
-    /// Replaces the contents of `target` with a copy of this database. The target keeps its stamp.
-    package func copy(to target: Database) throws { try (target.stamp.map(stamped) ?? self).copyPages(to: target) }
+    /// Replaces the contents of `target` with a copy of this database. The target keeps its stamp, and the
+    /// number that ties it to its log.
+    package func copy(to target: Database) throws { try stamped(like: target).copyPages(to: target) }
 
     private func copyPages(to target: Database) throws {
         guard let backup = sqlite3_backup_init(target.connection, "main", connection, "main") else {

@@ -10,7 +10,7 @@ struct Pages: Sendable {
     /// A version token that is compared by identity. It is replaced when the data that it stands for changes.
     final class Stamp: Sendable {}
 
-    private var pages: [Page] = []
+    private var pages = PageTable()
     private(set) var byteCount = 0
     /// Copies with the same stamp have the same rows. Each commit writes the header, which replaces the stamp.
     private(set) var contents = Stamp()
@@ -54,11 +54,8 @@ struct Pages: Sendable {
 
     /// An estimate of the memory that is not shared with `other`.
     func memory(beside other: Pages?) -> Int {
-        let others = other?.pages ?? []
-        return pages.indices.reduce(pages.count * MemoryLayout<Page>.stride) { sum, number in
-            let isShared = number < others.count && pages[number].address == others[number].address
-            return isShared ? sum : sum + pages[number].bytes.count + 48
-        }
+        let own = pages.unshared(with: other?.pages ?? PageTable())
+        return own.reduce(pages.count * MemoryLayout<Page>.stride) { $0 + pages[$1].bytes.count + 48 }
     }
 
     /// Call this only if both have the same tables, indexes and triggers, in the same pages.
@@ -66,7 +63,7 @@ struct Pages: Sendable {
 
     mutating func truncate(to count: Int) {
         byteCount = min(byteCount, count)
-        pages.removeLast(pages.count - (byteCount + Self.size - 1) / Self.size)
+        pages.truncate(to: (byteCount + Self.size - 1) / Self.size)
     }
 
     /// Calls `body` for each page that `bytes` overlaps. It passes the page number, the overlap as a range of the page
@@ -129,7 +126,8 @@ extension Pages {
             page.number == number && page.bytes.count <= Self.size && (0...page.bytes.count).contains(page.head)
         }
         guard isWhole, !packed.isEmpty else { return nil }
-        self.init(pages: packed.map { Page(bytes: $0.bytes, head: $0.head) }, byteCount: packed.count * Self.size)
+        self.init(byteCount: packed.count * Self.size)
+        for page in packed { pages.append(Page(bytes: page.bytes, head: page.head)) }
     }
 
     /// The pages that differ from those of `earlier`. A read can raise the change counter, so that does not count.
@@ -137,48 +135,9 @@ extension Pages {
         guard earlier?.contents !== contents else { return [] }
         var earlier = earlier
         earlier?.changeCounter = changeCounter
-        let old = earlier?.pages ?? []
-        return pages.indices.filter { $0 >= old.count || pages[$0] != old[$0] }.map {
+        let old = earlier?.pages ?? PageTable()
+        return pages.unshared(with: old).filter { $0 >= old.count || pages[$0] != old[$0] }.map {
             Packed(number: $0, head: pages[$0].head, bytes: pages[$0].bytes)
-        }
-    }
-}
-
-/// A page stored without its longest run of zeros.
-/// SQLite fills a page from both ends, and most pages of a test's world are nearly empty.
-private struct Page: Equatable {
-    private typealias Block = SIMD8<UInt64>
-
-    private(set) var bytes: [UInt8] = []
-    /// The number of bytes before the omitted zeros.
-    private(set) var head = 0
-
-    /// Copies of a page that share their memory have the same address.
-    var address: Int { bytes.withUnsafeBytes { Int(bitPattern: $0.baseAddress) } }
-
-    init(bytes: [UInt8], head: Int) { (self.bytes, self.head) = (bytes, head) }
-
-    /// Creates a page of zeros.
-    init() {}
-
-    init(packing page: UnsafeRawBufferPointer) {
-        var (start, end, zeros) = (0, 0, 0)
-        while end < Pages.size {
-            let isZero = page.loadUnaligned(fromByteOffset: end, as: Block.self) == .zero
-            end += MemoryLayout<Block>.size
-            if !isZero { start = end } else if end - start > zeros { (head, zeros) = (start, end - start) }
-        }
-        bytes.reserveCapacity(Pages.size - zeros)
-        bytes += UnsafeRawBufferPointer(rebasing: page[..<head])
-        bytes += UnsafeRawBufferPointer(rebasing: page[(head + zeros)...])
-    }
-
-    func unpack(into page: UnsafeMutableRawBufferPointer) {
-        page.initializeMemory(as: UInt8.self, repeating: 0)
-        bytes.withUnsafeBytes { bytes in
-            page.copyMemory(from: .init(rebasing: bytes[..<head]))
-            UnsafeMutableRawBufferPointer(rebasing: page[(page.count - bytes.count + head)...])
-                .copyMemory(from: .init(rebasing: bytes[head...]))
         }
     }
 }

@@ -4,12 +4,12 @@
     import Foundation
 #endif
 
-/// The worlds files that belong to another database than the one beside them. They are named `PATH-worlds-aside-1`,
-/// `PATH-worlds-aside-2` and so on.
+/// The worlds files or logs that belong to another database than the one beside them. They are named
+/// `PATH-worlds-aside-1`, `PATH-worlds-aside-2` and so on.
 struct SetAsideFiles {
     static let maximumCount = 3
 
-    /// The path of the worlds file that is in use.
+    /// The path of the file that is in use.
     let path: String
 
     private var prefix: String { "\(path)-aside-" }
@@ -37,11 +37,12 @@ struct SetAsideFiles {
         try Self.move(file, to: path)
     }
 
-    /// Deletes all but the latest files, and returns their paths.
-    func prune() throws -> [String] {
-        let oldest = try all().dropFirst(Self.maximumCount)
-        try oldest.forEach(Self.delete)
-        return Array(oldest)
+    /// Deletes all but the latest files.
+    func prune(_ warn: (String) -> Void) throws {
+        for file in try all().dropFirst(Self.maximumCount) {
+            try Self.delete(file)
+            warn("\(file) is deleted, because only the \(Self.maximumCount) latest such files are kept")
+        }
     }
 
     static func exists(_ file: String) -> Bool { FileManager.default.fileExists(atPath: file) }

@@ -28,13 +28,14 @@ extension Database {
 
     /// This database with another's stamp, or a temporary copy if it is read-only. A copy replaces the whole header in
     /// one transaction, so the stamp has to be in its source.
-    func stamped(_ stamp: Stamp) throws -> Database {
+    func stamped(like target: Database) throws -> Database {
+        guard let stamp = target.stamp else { return self }
         var source = self
         if sqlite3_db_readonly(connection, "main") == 1 {
             source = try Database(path: "")
             try copy(to: source)
         }
-        try source.script(stamp.statement)
+        try source.script("\(stamp.statement); PRAGMA application_id = \(target.count("PRAGMA application_id"))")
         return source
     }
 }

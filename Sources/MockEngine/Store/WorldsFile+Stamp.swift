@@ -39,9 +39,7 @@ extension WorldsFile {
             try aside.takeBack(own)
             warn("\(own) belongs to this database, and is taken back as \(path)")
         }
-        for file in try aside.prune() {
-            warn("\(file) is deleted, because only the \(SetAsideFiles.maximumCount) latest such files are kept")
-        }
+        try aside.prune(warn)
     }
 
     /// The file accepts both numbers while the database changes from one to the other, so that they match after a kill
@@ -52,13 +50,13 @@ extension WorldsFile {
                 let number = try db.newStampNumber()
                 let exists = try access { file in
                     try file.run("INSERT OR IGNORE INTO stamps VALUES (?)", [number])
-                    file.emptyLog()
+                    file.restartLog()
                     return true
                 }
                 guard exists == true else { return }
                 try db.write(Stamp(number: number, isAhead: db.stamp?.isAhead == true))
                 use(stampNumber: number)
-                db.emptyLog()
+                db.restartLog()
                 try access { try $0.run("DELETE FROM stamps WHERE number <> ?", [number]) }
             }
         } catch {

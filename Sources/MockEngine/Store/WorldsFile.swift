@@ -31,11 +31,14 @@ package final class WorldsFile: Sendable {
         var failedWorlds: Set<String> = []
     }
 
-    package init(beside database: String, warn: @escaping @Sendable (String) -> Void) {
+    /// Call this before the database is opened, because it sets aside the logs that belong to other files.
+    package init(beside database: String, warn: @escaping @Sendable (String) -> Void) throws {
         let resolved = realpath(database, nil)
         defer { free(resolved) }
-        path = (resolved.map { String(cString: $0) } ?? database) + "-worlds"
+        let database = resolved.map { String(cString: $0) } ?? database
+        path = database + "-worlds"
         self.warn = warn
+        for file in [database, path] { try LeftoverLog(file: file).settle(warn: warn) }
     }
 
     /// Whether the file exists and is in use.

@@ -70,7 +70,7 @@ final class Worlds: Sendable {
     init(_ recipe: Recipe) throws {
         self.recipe = recipe
         loadsSeedQuickly = recipe.options.seed.isSmall
-        file = recipe.databasePath.map { WorldsFile(beside: $0) { recipe.logger.warning("\($0)") } }
+        file = try recipe.databasePath.map { try WorldsFile(beside: $0) { recipe.logger.warning("\($0)") } }
         let world = try Self.make(.default, recipe, file: file)
         let stored = try file?.worlds() ?? []
         registry.withLock { registry in

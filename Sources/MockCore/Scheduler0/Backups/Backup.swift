@@ -27,8 +27,8 @@ struct Backup {
             try DataFile.check(copy, api.engine.store.schema)
             try db.copy(to: copy)
             try api.engine.keep(Self.writerKey, task.id, copy)
-            // A backup must be a single file, without a write-ahead log.
-            try copy.script("PRAGMA journal_mode = DELETE")
+            // A backup is a single file, without the numbers that tie a database to its log and its worlds file.
+            try copy.script("PRAGMA journal_mode = DELETE; PRAGMA application_id = 0; PRAGMA user_version = 0")
             try queue.end(task, .success, output: "Backup completed (local only), path: \(path)")
         } catch {
             try queue.fail(task, "backup to \(path) failed: \(Store.reason(error))")

@@ -1,0 +1,101 @@
+"""The write-ahead log of a killed server is applied to its own database, and to no other."""
+
+import shutil
+import sqlite3
+from contextlib import closing
+
+import pytest
+from support.calls import api
+
+from scheduler0_mock import Server
+
+pytestmark = pytest.mark.any_pytest
+
+
+@pytest.fixture
+def database(tmp_path):
+    return tmp_path / "dev.db"
+
+
+def add_jobs(server, data, count=1):
+    for world in (server.world(), server.world("mine")):
+        for _ in range(count):
+            world.call("POST", "jobs", {"spec": "@yearly", "startDate": "2099-01-01", "data": data})
+
+
+def work(database, data, count=1, *, is_killed=False):
+    with Server(database=database) as server:
+        add_jobs(server, data, count)
+        if is_killed:
+            server.kill()
+
+
+def contents(database):
+    """Returns the data of the jobs in both worlds, and the log of the start."""
+    with Server(database=database) as server:
+        jobs = [{job["data"] for job in server.world(name).call("GET", "jobs")["jobs"]} for name in (None, "mine")]
+    for file in (database, f"{database}-worlds"):
+        with closing(sqlite3.connect(file)) as connection:
+            assert connection.execute("PRAGMA integrity_check").fetchall() == [("ok",)]
+    return jobs, server.log
+
+
+def copy(source, target, suffixes=("", "-worlds")):
+    for suffix in suffixes:
+        shutil.copy(f"{source}{suffix}", f"{target}{suffix}")
+
+
+@pytest.mark.parametrize("source", ["earlier copy", "colleague"])
+def test_files_that_are_copied_over_keep_their_contents(database, tmp_path, source):
+    other = tmp_path / "other.db"
+    work(other, "restored", 40)
+    if source == "earlier copy":
+        copy(other, database)
+    work(database, "killed", 3, is_killed=True)
+    copy(other, database)
+    jobs, log = contents(database)
+    assert jobs == [{"restored"}] * 2 and "set aside as" in log and "dev.db-wal-aside-1" in log
+
+
+def test_a_backup_of_the_same_run_keeps_its_contents(database, tmp_path):
+    with Server(database=database, backup_dir=tmp_path / "backups") as server:
+        add_jobs(server, "restored")
+        operator = {"auth": ("username", "password"), "headers": {"X-Peer": "cmd"}}
+        assert api(server, "POST", "/api/v1/cluster/backup", **operator).ok
+        add_jobs(server, "killed")
+        server.kill()
+    shutil.copy(next((tmp_path / "backups").glob("*.db")), database)
+    assert contents(database)[0] == [{"restored"}, set()]
+
+
+def test_a_database_that_returns_gets_its_log_back(database, tmp_path):
+    work(database, "killed", is_killed=True)
+    database.rename(tmp_path / "old.db")
+    work(database, "meanwhile")
+    (tmp_path / "old.db").replace(database)
+    jobs, log = contents(database)
+    assert jobs == [{"killed"}] * 2 and "dev.db-wal-aside-1 belongs to this database" in log
+
+
+def test_a_log_that_is_copied_with_its_database_is_applied(database, tmp_path):
+    work(database, "killed", is_killed=True)
+    copy(database, tmp_path / "other.db", ["", "-wal", "-worlds", "-worlds-wal"])
+    jobs, log = contents(tmp_path / "other.db")
+    assert jobs == [{"killed"}] * 2 and "aside" not in log
+
+
+def test_a_log_is_still_told_apart_after_a_checkpoint(database, tmp_path):
+    work(database, "first")
+    copy(database, tmp_path / "earlier.db")
+    with Server(database=database) as server:
+        # Together these are longer than the log, which then begins anew.
+        job = {"spec": "@yearly", "data": "x" * 3_000_000}
+        for _ in range(12):
+            server.world().call("PUT", "state", {"extends": "quickstart", "jobs": [job]})
+        server.world().reset()
+        add_jobs(server, "killed")
+        server.kill()
+    copy(database, tmp_path / "whole.db", ["", "-wal", "-worlds", "-worlds-wal"])
+    assert contents(tmp_path / "whole.db")[0] == [{"killed"}, {"first", "killed"}]
+    copy(tmp_path / "earlier.db", database)
+    assert contents(database)[0] == [{"first"}] * 2
