@@ -9,6 +9,7 @@ import time
 from dataclasses import replace
 
 import copies
+import defaults
 import firing
 import followers
 import handlers
@@ -45,6 +46,8 @@ BENCHMARKS = [
     Benchmark("moto", moto_peer.measure),
     Benchmark("rates", run.measure_rates, rounds=3),
     Benchmark("features", record.measure_features, rounds=5),
+    Benchmark("used-quota", defaults.measure_used_quota, rounds=3),
+    Benchmark("stored-world", defaults.measure_stored_world, rounds=3),
     Benchmark("long-list", run.measure_long_list),
     Benchmark("indexes", indexes.measure),
     Benchmark("idle-jobs", firing.measure_idle_jobs),

@@ -102,6 +102,9 @@ package struct ActiveDeliveries {
     /// The number of deliveries whose outcome is not known yet.
     private var unsettled = 0
     private var outbox: [Delivery] = []
+    /// Deliveries that begin while others are under way belong to the next round. This is the present one.
+    private var round = (number: 0, lastID: Delivery.ID(0), unsettled: 0)
+    package static let maximumRounds = 1_000
     package private(set) var lastID: Delivery.ID = 0
 
     package mutating func nextID() -> Delivery.ID {
@@ -127,6 +130,9 @@ package struct ActiveDeliveries {
     /// Whether an outcome is still unknown. Outcomes that are known but not yet stored do not count.
     package var awaitsOutcomes: Bool { unsettled > 0 }
 
+    /// Whether the receivers keep causing new deliveries, so that a frozen clock would never leave its instant.
+    package var isEndless: Bool { round.number > Self.maximumRounds }
+
     package func awaits(_ id: Delivery.ID) -> Bool { underWay[id] != nil }
 
     /// Moves the deliveries of a committed transaction to the outbox.
@@ -146,10 +152,12 @@ package struct ActiveDeliveries {
     }
 
     /// Sets a delivery's outcome. Returns false if the delivery is unknown or already has one.
-    mutating func complete(_ id: Delivery.ID, _ outcome: Outcome) -> Bool {
+    mutating func complete(_ id: Delivery.ID, _ outcome: Outcome, isFrozen: Bool) -> Bool {
         guard let active = underWay[id], active.outcome == nil else { return false }
         underWay[id]?.outcome = outcome
         unsettled -= 1
+        if id <= round.lastID { round.unsettled -= 1 }
+        if round.unsettled == 0 { round = (isFrozen && unsettled > 0 ? round.number + 1 : 0, lastID, unsettled) }
         return true
     }
 

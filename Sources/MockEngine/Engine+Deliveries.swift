@@ -6,7 +6,7 @@ extension Engine {
     /// If the clock is running, the outcome is stored at once. If it is frozen, the engine waits for all deliveries in
     /// flight and stores their outcomes in order of creation, so that the log does not depend on which was faster.
     package func settle(_ id: Delivery.ID, _ outcome: Outcome) {
-        if deliveries.complete(id, outcome) { catchUp() }
+        if deliveries.complete(id, outcome, isFrozen: clock.isFrozen) { catchUp() }
     }
 
     /// The deliveries of runs whose outcome is known but not yet stored.

@@ -42,6 +42,21 @@ import WireJSON
         #expect(test.explain(job)["next"]?[0] == "2026-01-01T07:00:00Z")
     }
 
+    /// From 200 jobs on, the world has an index for this.
+    @Test(arguments: [5, 250]) func stoppedJobsAreMarkedAgainAtMostOnceASecond(_ count: Int) throws {
+        let settings: JSON = ["quirks": ["quota-checked-after-attempt": true, "first-run-at-start-date": true]]
+        #expect(test.control("PUT", "settings", settings).status == 200)
+        let early = (0..<count).map { _ in test.job(["spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z"]) }
+        try test.advance(by: "PT90M")
+        let steps = [("00", "PT30M", "00"), ("00.5", "PT0.5S", "00"), ("01", "PT0.5S", "01")]
+        for (start, wait, marked) in steps {
+            let late = test.job(["spec": "0 * * * *", "startDate": .string("2026-01-01T02:00:\(start)Z")])
+            #expect(try test.advance(by: wait)["fired"] == 1)
+            #expect(test.get(late)["status"] == "inactive" && test.explain(late)["reason"] == "quota")
+            #expect(early.allSatisfy { test.get($0)["dateModified"] == .string("2026-01-01T02:00:\(marked)Z") })
+        }
+    }
+
     @Test func moreExecutionsDoNotBringJobsBack() throws {
         let job = test.job(["spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z"])
         try test.advance(by: "PT6H")
@@ -65,6 +80,13 @@ import WireJSON
         test.job(["spec": .string(spec)])
         let foretold = test.control("POST", "clock/advance", ["by": "P60D", "dryRun": true]).json["fired"]
         #expect(try test.advance(by: "P60D")["fired"] == foretold)
+    }
+
+    @Test func aDryRunKeepsATopUpAcrossARenewal() throws {
+        #expect(test.call("PUT", "/accounts/123/execution-count", ["count": 5000]).status == 200)
+        test.job(["spec": "*/20 * * * *", "startDate": "2026-01-31T00:00:00Z"])
+        let foretold = test.control("POST", "clock/advance", ["by": "P50D", "dryRun": true]).json["fired"]
+        #expect(try foretold == 1441 && test.advance(by: "P50D")["fired"] == 1441)
     }
 
     @Test func anAccountCreatedOnThe31stRenewsAtEachMonthsEnd() throws {

@@ -123,6 +123,10 @@ extension World {
     /// Runs up to `atMost` events of the current advance.
     package func stepAdvance(atMost: Int = 20_000) -> AdvanceStep {
         guard let advance = engine.advance else { return .finished(ControlResponse.done) }
+        if engine.deliveries.isEndless {
+            engine.advance = nil
+            return .finished(endlessChainError.response)
+        }
         let step: Engine.Step
         do {
             step = try engine.step(advance, atMost: atMost)
@@ -145,6 +149,16 @@ extension World {
         case .workers: return .workers
         case .finished: return .finished(conclude(advance, isCutShort: engine.clock.latest != advance.target))
         }
+    }
+
+    private var endlessChainError: ControlError {
+        ControlError(
+            status: 422,
+            error:
+                "the advance stopped at \(engine.clock.latest): more than \(ActiveDeliveries.maximumRounds) webhooks "
+                + "in a row have each caused another at that instant",
+            hint: "a job without a startDate runs at once (first-run-at-once), so a handler that creates one calls "
+                + "itself for ever; give that job a startDate")
     }
 
     /// Ends the current advance at the time that it has reached. Webhooks in flight are still settled when they

@@ -63,7 +63,9 @@ extension Quirk {
                 [77], "Changing a job's dates or time zone takes effect immediately.",
                 server: "An update does not move the run that is already scheduled, and a new startDate affects no "
                     + "run at all.",
-                instead: "To reschedule a job, delete it and create a new one with a startDate, or that runs at once.")
+                instead:
+                    "To reschedule a job, delete it and create a new one with a startDate. Without one, it runs at once."
+            )
         case .idleJobsStayIdle:
             QuirkFacts(
                 [78], "A reactivated job runs again.",
@@ -137,7 +139,7 @@ extension Quirk {
                 [43], "PUT can change a job's spec.",
                 server: "A PUT with a different spec is rejected with 400.",
                 instead:
-                    "To change the spec, delete the job and create a new one with a startDate, or that runs at once.",
+                    "To change the spec, delete the job and create a new one with a startDate. Without one, it runs at once.",
                 evidence: .partlyRun("it keeps the spec but returns 200"))
         case .updateNeedsProject:
             QuirkFacts(

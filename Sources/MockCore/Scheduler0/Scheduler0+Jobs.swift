@@ -30,11 +30,13 @@ extension Scheduler0 {
         let executor = try db.first("SELECT name, type FROM executors WHERE id = ?", [job.executorID]) {
             (name: $0[0] as String, type: $0[1] as String)
         }
-        let isPlanned = schedule?.dueAt != nil && executor?.type != ExecutorType.local.rawValue
+        // Under `idle-jobs-stay-idle` a paused job is still in the queue, but will not run.
+        let next = job.status == .active || schedule?.hasBegun == true ? schedule?.dueAt : nil
+        let isPlanned = next != nil && executor?.type != ExecutorType.local.rawValue
         return JobSummary(
             id: .int(job.id), data: job.data, spec: job.spec,
             words: SpecWords.phrase(job.spec, secondsFirst: quirks.contains(.cronSecondsFirst)),
-            timezone: job.timezone, isActive: job.status == .active, next: schedule?.dueAt,
+            timezone: job.timezone, isActive: job.status == .active, next: next,
             reason: isPlanned ? nil : try JobOutlook(job: job, api: self, db: db).reason(),
             last: pastRuns.jobs[job.id]?.last ?? schedule?.last, startDate: job.startDate, endDate: job.endDate,
             retryMax: job.retryMax, projectID: job.projectID, executorID: job.executorID, executor: executor?.name,

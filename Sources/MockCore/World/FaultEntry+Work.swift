@@ -56,7 +56,8 @@ extension FaultEntry {
         ) { OtherJobsFault(count: $0.number("count") ?? 0, needsModel: $0.flag("injected")) },
         FaultEntry(
             "job-gone", .job,
-            sees: "The job is deleted just before PUT /jobs/{id} updates it. `where` also takes `job`.",
+            sees: "The job is deleted just before PUT /jobs/{id} updates it. Under the default profile, as on the real "
+                + "server, that update succeeds and brings the job back. `where` also takes `job`.",
             there: "when another client has deleted the job"
         ) { _ in GoneJobFault() },
     ]

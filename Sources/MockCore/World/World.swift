@@ -213,5 +213,7 @@ package final class World {
     package var isClockFrozen: Bool { engine.clock.isFrozen }
 
     /// Whether the clock stands still until deliveries have completed.
-    package var standsForDeliveries: Bool { engine.clock.isFrozen && engine.deliveries.awaitsOutcomes }
+    package var standsForDeliveries: Bool {
+        engine.clock.isFrozen && engine.deliveries.awaitsOutcomes && !engine.deliveries.isEndless
+    }
 }

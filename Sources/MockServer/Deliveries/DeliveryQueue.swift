@@ -32,8 +32,8 @@ struct DeliveryQueue {
     var generation = 0
 
     var taskCount: Int { open.count }
-    /// Whether a webhook for a handler in the test's process is under way.
-    var hasHandlerInProcess: Bool { receivers[Self.oneAtATime] != nil }
+    /// Whether one of the webhooks that go one at a time is under way, such as one for a test's handler.
+    var isTurnTaken: Bool { receivers[Self.oneAtATime] != nil }
 
     /// How many deliveries each of this many receivers gets at once.
     static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }

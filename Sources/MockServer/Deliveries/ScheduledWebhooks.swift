@@ -47,7 +47,7 @@ final class ScheduledWebhooks {
         // The request that has launched them must be finished first, because what follows it reads the world.
         if queued.count < launched.count, !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
         // What a running handler causes follows it at once.
-        let holds = !queued.isEmpty && world.isClockFrozen && actor.followsClock && !queue.hasHandlerInProcess
+        let holds = !queued.isEmpty && world.isClockFrozen && actor.followsClock && !queue.isTurnTaken
         start(held.pass(queued, holds: holds, in: actor), in: actor)
     }
 

@@ -140,6 +140,7 @@ enum Executions {
             active > 0 || request.has(.cleanupRetiresJobs),
             request.api.isOnElseReport(.cleanupRetiresJobs, message)
         else { return }
-        try AccountJobs(api: request.api, db: request.db, account: account).deactivate(markingAll: true)
+        let jobs = AccountJobs(api: request.api, db: request.db, account: account)
+        try jobs.deactivate(jobs.notDeactivated(), markingAll: true)
     }
 }

@@ -49,16 +49,20 @@ struct ListIndex: Hashable {
     /// Fewer rows than this are sorted in microseconds without an index.
     private static let fewRows: Int64 = 200
 
-    /// Creates the index if it is missing. A small table in memory gets none, because a world with its own index needs
-    /// its own connection (see `Connections`).
     func make(_ request: Request) throws {
-        let db = request.db
-        guard !request.api.listIndexes.contains(self) else { return }
-        let idRangeQuery = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
-        guard try !db.isInMemory || db.count(idRangeQuery) >= Self.fewRows else { return }
-        try db.run(sql)
+        guard !request.api.listIndexes.contains(self), try make(request.db) else { return }
         // The index is remembered only for a GET. Other methods run in a transaction, whose rollback would remove it.
         if request.call.method == "GET" { request.api.listIndexes.insert(self) }
+    }
+
+    /// Creates the index if it is missing. A small table in memory gets none, because a world with its own index needs
+    /// its own connection (see `Connections`). The result is then false.
+    @discardableResult
+    func make(_ db: Database) throws -> Bool {
+        let idRangeQuery = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
+        guard try !db.isInMemory || db.count(idRangeQuery) >= Self.fewRows else { return false }
+        try db.run(sql)
+        return true
     }
 
     private var sql: String {

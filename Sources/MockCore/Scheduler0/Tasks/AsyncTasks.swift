@@ -20,18 +20,22 @@ enum AsyncTasks {
         if task.state.hasEnded, request.now >= (task.dateModified ?? task.dateCreated) + .seconds(1) {
             request.api.quirkState.taskEvents[task.id] = nil
         }
+        if task.state.hasEnded,
+            request.api.engine.triggerFault(UnfinishedTaskFault.self, [.task: [.string(task.service)]]) != nil
+        {
+            // This read stands for the event of state 1, and the later one is still to come.
+            if request.api.quirkState.taskEvents[task.id] != nil {
+                request.api.quirkState.taskEvents[task.id] = .success
+            }
+            (task.state, task.output) = (.inProgress, "")
+            return HTTPResponse.success(task.json)
+        }
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
             request.api.markTriggered(.taskEventsFirst)
             if state == .success { reveal(task, request) }
             return HTTPResponse.success(task.event(state))
-        }
-        if task.state.hasEnded,
-            request.api.engine.triggerFault(UnfinishedTaskFault.self, [.task: [.string(task.service)]]) != nil
-        {
-            (task.state, task.output) = (.inProgress, "")
-            return HTTPResponse.success(task.json)
         }
         if task.state == .success { reveal(task, request) }
         let response = HTTPResponse.success(task.json)

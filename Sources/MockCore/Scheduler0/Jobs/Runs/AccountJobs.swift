@@ -19,7 +19,7 @@ struct AccountJobs {
             """, [account], StoredJob.init)
         try CrashWarnings(api: api, db: db).report(featureThreeFor: jobs)
         let requeues = !jobs.isEmpty && api.markTriggered(.featureThreeRequeuesJobs)
-        if requeues { try markAsChangedBySystem(evenInactive: true) }
+        if requeues { for job in jobs { try markAsChangedBySystem(job.id) } }
         try db.run("UPDATE jobs SET status = 'active' WHERE account_id = ? AND date_deleted IS NULL", [account])
         for job in jobs {
             try QuotaStops(api: api, db: db).forget(job: job.id)
@@ -64,25 +64,76 @@ struct AccountJobs {
         return true
     }
 
+    struct Job {
+        let id: Int64
+        let isActive: Bool
+        let recurs: Bool
+        let end: Instant?
+        /// Whether its next run is planned and has not begun.
+        let isWaiting: Bool
+    }
+
+    private enum Column: Int, SelectedColumn {
+        case id, isActive, recurs, endDate, isWaiting
+
+        var sql: String {
+            switch self {
+            case .isActive: "status = 'active'"
+            case .recurs: "spec <> ''"
+            case .isWaiting: "due_at IS NOT NULL AND \(Schedules.notBegun)"
+            default: sqlName
+            }
+        }
+    }
+
+    private static let isDeactivated = "(status = 'inactive' AND modified_by IS 'system')"
+    private static let notDeactivated = """
+        SELECT \(Column.list) FROM jobs \(Schedules.lastRunJoin(source: JobRuns.number, on: "id"))
+        WHERE account_id = ? AND date_deleted IS NULL AND \(isDeactivated) = 0 ORDER BY id
+        """
+
+    /// The jobs that the system has not deactivated yet. Once a quota is used up, each new job's run deactivates the
+    /// account's jobs again, so that must not cost time for those that are already inactive.
+    func notDeactivated() throws -> [Job] {
+        try ListIndex.jobs(by: "id").ordered(by: Self.isDeactivated).make(db)
+        return try db.all(Self.notDeactivated, [account]) { row in
+            let row = row.named(Column.self)
+            return Job(
+                id: row[.id], isActive: row[.isActive], recurs: row[.recurs], end: row[.endDate],
+                isWaiting: row[.isWaiting])
+        }
+    }
+
     /// Read in source: server-behaviour 6.6.
     ///
     /// - Parameter markingAll: Whether jobs that were inactive count as changed too, as on the real server.
-    func deactivate(markingAll: Bool) throws {
-        let owned = Set(try db.all("SELECT id FROM jobs WHERE account_id = ?", [account]) { $0[0] as Int64 })
+    func deactivate(_ jobs: [Job], markingAll: Bool) throws {
+        if markingAll { try markDeactivatedJobsAgain() }
         let source = JobRuns(api: api, db: db)
-        for job in try schedules.waiting() where owned.contains(job) {
-            try api.engine.noteStopped(job, of: source)
-            try planner.unplan(job: job)
+        for job in jobs {
+            if job.isWaiting {
+                try api.engine.noteStopped(job.id, of: source)
+                try planner.unplan(job: job.id)
+            }
+            guard job.isActive || markingAll else { continue }
+            try markAsChangedBySystem(job.id)
+            try db.run("UPDATE jobs SET status = 'inactive' WHERE id = ?", [job.id])
         }
-        try markAsChangedBySystem(evenInactive: markingAll)
-        try db.run("UPDATE jobs SET status = 'inactive' WHERE account_id = ? AND date_deleted IS NULL", [account])
     }
 
-    private func markAsChangedBySystem(evenInactive: Bool) throws {
+    /// This rewrites all such jobs, and so happens at most once a second. Observed: observed 7 (J7).
+    private func markDeactivatedJobsAgain() throws {
+        let jobs = "account_id = ? AND date_deleted IS NULL AND \(Self.isDeactivated) = 1"
+        let now = api.engine.clock.now
+        let marked = try db.first("SELECT date_modified FROM jobs WHERE \(jobs) LIMIT 1", [account]) {
+            $0[0] as Instant?
+        }
+        if let marked = marked ?? nil, marked <= now, now < marked + .seconds(1) { return }
+        try db.run("UPDATE jobs SET date_modified = ? WHERE \(jobs)", [now, account])
+    }
+
+    private func markAsChangedBySystem(_ job: Int64) throws {
         try db.run(
-            """
-            UPDATE jobs SET modified_by = 'system', date_modified = ?
-            WHERE account_id = ? AND date_deleted IS NULL AND (status = 'active' OR ?)
-            """, [api.engine.clock.now, account, evenInactive])
+            "UPDATE jobs SET modified_by = 'system', date_modified = ? WHERE id = ?", [api.engine.clock.now, job])
     }
 }

@@ -25,9 +25,6 @@ struct JobEnds {
 
     func isAwaited(of job: Int64) throws -> Bool { try timers.isSet(Self.timer, subject: job) }
 
-    /// The jobs that have had their last run, but have not reached their endDate.
-    func awaited() throws -> Set<Int64> { try timers.subjects(of: Self.timer) }
-
     func cancel(job: Int64) throws { try timers.clear(Self.timer, subject: job) }
 
     func ring(job id: Int64) throws {

@@ -40,9 +40,10 @@ struct JobOutlook {
     private func awaitsLateReport(_ schedule: Schedules.Entry?) throws -> Bool {
         guard job.status == .active, schedule?.lastOutcome == .failure,
             job.endDate ?? WorldClock.end >= api.engine.clock.now,
-            !api.quirks.contains(.reportedJobsStayActive)
+            try Planner(api: api, db: db).isLocal(executor: job.executorID)
         else { return false }
-        return try Planner(api: api, db: db).isLocal(executor: job.executorID)
+        let reports = "SELECT COUNT(*) FROM executions WHERE account_id = ? AND job_id = ? AND unique_id IS NOT NULL"
+        return try db.count(reports, [job.accountID, job.id]) == 0
     }
 
     private func isWithoutLease(_ executor: Int64) throws -> Bool {

@@ -76,7 +76,11 @@ extension JobRuns {
         return try db.count("SELECT COUNT(*) FROM jobs WHERE id = ? AND created_by GLOB ?", [run.jobID, pattern]) > 0
     }
 
-    func finished(_ run: Run<Job>) throws { try attempts.forget(run) }
+    func finished(_ run: Run<Job>) throws {
+        // A run whose result is lost never reaches `ended`.
+        if rules.chargesAfterAttempt, run.fault?.effect == .unrecorded { try charge(run) }
+        try attempts.forget(run)
+    }
 
     func close() throws { try ledger.settle() }
 }

@@ -177,7 +177,7 @@ struct RemainingQuota: RunBudget {
     /// A used-up quota is not renewed here, because its jobs stay inactive.
     mutating func pay(at instant: Instant) -> Bool {
         while left > 0, let next = renewal, next.at <= instant {
-            (left, renewal) = (next.left, (next.at.addingMonth(), next.left))
+            (left, renewal) = (max(left, next.left), (next.at.addingMonth(), next.left))
         }
         guard left > 0 else { return false }
         left -= 1

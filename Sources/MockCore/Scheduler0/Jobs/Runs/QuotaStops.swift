@@ -16,17 +16,14 @@ struct QuotaStops {
     /// Deactivates the jobs of an account whose quota is used up, and records them as stopped.
     func stop(account: Int64) throws {
         let now = api.engine.clock.now
-        let waiting = Set(try Schedules(engine: api.engine, db: db, source: JobRuns.number).waiting())
-        let active = try db.all(
-            "SELECT id, spec <> '', end_date FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
-            [account]
-        ) { (id: $0[0] as Int64, recurs: $0[1] as Bool, end: $0[2] as Instant?) }
+        let owned = AccountJobs(api: api, db: db, account: account)
+        let remaining = try owned.notDeactivated()
         // A job whose last run has begun misses no run, so it does not count as stopped.
-        let ending = try JobEnds(api: api, db: db).awaited()
-        let jobs = active.filter { $0.recurs && !ending.contains($0.id) || waiting.contains($0.id) }
+        let jobs = try remaining.filter { job in
+            try job.isActive && (job.isWaiting || job.recurs && !JobEnds(api: api, db: db).isAwaited(of: job.id))
+        }
         for job in jobs { try db.run("INSERT OR REPLACE INTO quota_stops VALUES (?, ?)", [job.id, now]) }
-        try AccountJobs(api: api, db: db, account: account).deactivate(
-            markingAll: api.quirks.contains(.quotaCheckedAfterAttempt))
+        try owned.deactivate(remaining, markingAll: api.quirks.contains(.quotaCheckedAfterAttempt))
         guard !jobs.isEmpty else { return }
         if jobs.contains(where: { $0.end.map { $0 > now } ?? true }) {
             api.report(
