@@ -31,7 +31,7 @@ func NewShared(options ...Options) *Shared {
 }
 
 // Close takes the exit code of the tests, prints the report if it is not 0, and deletes the world.
-// It returns the code to exit with, which is 1 if the tests passed but strict mode fails them.
+// It returns the code to exit with, which is 1 if the tests passed but a finding fails them.
 func (s *Shared) Close(code int) int {
 	if code != 0 {
 		s.end(failed)
@@ -44,7 +44,7 @@ func (s *Shared) Close(code int) int {
 	return 0
 }
 
-// For returns the same world for one test of those that share it. Errors and strict mode then fail that test,
+// For returns the same world for one test of those that share it. Errors and findings then fail that test,
 // and it logs the report.
 func (w *World) For(t testing.TB) *World {
 	t.Helper()

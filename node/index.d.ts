@@ -183,9 +183,9 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   /** Calls the Scheduler0 API with the seed's credential and returns `data`. A sweep injects no faults here. */
   api<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;
 
-  /** For a suite's world: strict mode fails this `node:test` test, and it gets the report. Call it in `beforeEach`. */
+  /** For a suite's world: a finding fails this `node:test` test, and it gets the report. Call it in `beforeEach`. */
   attach(t: TestContext | SuiteContext): void;
-  /** Deletes the world; with `failed`, prints its report first. Rejects if strict mode fails the test. */
+  /** Deletes the world; with `failed`, prints its report first. Rejects if a finding fails the test. */
   close(outcome?: { failed?: boolean }): Promise<void>;
 }
 

@@ -31,7 +31,7 @@ extension TestWorld {
         ///
         /// It is off by default.
         public var strict: Bool?
-        /// The names of the differences that strict mode allows.
+        /// The names of the findings that do not fail the test.
         public var acceptDifferences: [String]
         /// A variant of the sweep that the test always runs under, such as `response-lost:createJobs`.
         public var variant: String?

@@ -24,7 +24,7 @@ extension TestWorld {
 
     /// Returns the world to how it began, with its seed, clock, settings and faults.
     ///
-    /// The webhook handler and the findings of strict mode stay.
+    /// The webhook handler and the findings stay.
     public func reset() async throws {
         try await call("POST", "reset")
         _ = try await Self.begin(test, options, with: control)

@@ -16,7 +16,7 @@ import Testing
 /// The world is on the server of `exec` or `sweep` if there is one, and otherwise on a server in this process. If
 /// `body` throws or an expectation in it fails, the world's report is printed.
 ///
-/// - Throws: What `body` throws, or ``TestWorld/Failure`` if the world cannot be set up or strict mode fails the test.
+/// - Throws: What `body` throws, or ``TestWorld/Failure`` if the world cannot be set up or a finding fails the test.
 public func withWorld<Value>(
     _ options: TestWorld.Options = .init(), isolation: isolated (any Actor)? = #isolation, fileID: String = #fileID,
     line: Int = #line, _ body: (TestWorld) async throws -> Value

@@ -6,7 +6,7 @@
         ///
         /// If `body` throws or an assertion in it fails, the world's report is printed.
         ///
-        /// - Throws: What `body` throws, or ``TestWorld/Failure`` if the world cannot be set up or strict mode fails
+        /// - Throws: What `body` throws, or ``TestWorld/Failure`` if the world cannot be set up or a finding fails
         ///   the test.
         public func withWorld<Value>(
             _ options: TestWorld.Options = .init(), isolation: isolated (any Actor)? = #isolation,

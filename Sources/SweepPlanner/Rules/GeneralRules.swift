@@ -9,7 +9,7 @@ extension Rule {
 
     static let eventNotReached = Rule(
         "event-not-reached", .notReached,
-        when: "The test passed, but never reached the place of the event."
+        when: "The test passed, but never made the request or run into which the event was to be injected."
     ) { facts in
         facts.eventOccurred ? nil : Verdict(.notReached)
     }

@@ -112,7 +112,7 @@ extension Rule {
 
     static let taskStatePassedOn = Rule(
         "task-state-passed-on", .risk, for: [.taskUnfinished], reads: [.returns],
-        when: "A call that had not started the task read it once. Its caller may be meant to repeat it."
+        when: "A function read an unfinished task once, and had not started it. Its caller may be meant to poll."
     ) { facts in
         guard facts.request.onlyPassesTaskOn, facts.request.signal != .crash else { return nil }
         return .risk("this call reads the task only once; its caller has to repeat it")
@@ -235,7 +235,7 @@ extension Rule {
 
     static let failureTimeUnknown = Rule(
         "failure-time-unknown", .risk, for: requestErrors, reads: [.firstFailure],
-        when: "The application made more calls, but the test may already have failed a soft assertion."
+        when: "The application made more calls, but an assertion that does not stop the test may have failed earlier."
     ) { facts in
         guard facts.request.mayFollowFailure else { return nil }
         return .risk(

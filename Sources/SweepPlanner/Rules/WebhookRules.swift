@@ -106,7 +106,7 @@ extension Rule {
     /// application is correct.
     static let retryIsLate = Rule(
         "retry-is-late", .tiedToTiming, for: [.deliveryFails],
-        when: "A delivery failed, and the test looked before its retry or read the logs that show it."
+        when: "A delivery failed. The test then failed before the retry, or after reading a log that shows it."
     ) { facts in
         !facts.webhook.wasRetriedAtOnce || facts.failedAfterReading ? Verdict(.tiedToTiming) : nil
     }

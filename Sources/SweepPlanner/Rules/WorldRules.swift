@@ -47,7 +47,7 @@ extension Rule {
 
     static let quirkMeetsStagedFailure = Rule(
         "quirk-meets-staged-failure", .risk, for: [.quirk],
-        when: "The quirk changes failed runs that the test provokes, and no call of the application."
+        when: "The test makes runs fail on purpose, and the quirk changes only those runs."
     ) { facts in
         guard facts.quirkReach == .stagedFailures else { return nil }
         return .evidentRisk("the test stages failed runs, and no call of the application meets this quirk")

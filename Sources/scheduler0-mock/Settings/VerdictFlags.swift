@@ -10,7 +10,7 @@ struct VerdictFlags: ParsableArguments {
     @Flag(help: "Exit 1 if the real server would have behaved differently.")
     var failOnDifferences = false
 
-    @Option(help: ArgumentHelp("Do not fail on this difference or hazard. Repeatable.", valueName: "name"))
+    @Option(help: ArgumentHelp("Do not fail on the finding of this name. Repeatable.", valueName: "name"))
     var acceptDifference: [String] = []
 
     @Flag(help: "Exit 1 if a request violated the OpenAPI document.")

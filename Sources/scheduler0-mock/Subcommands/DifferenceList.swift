@@ -51,8 +51,9 @@ struct DifferenceList: ParsableCommand {
 
         ## Quirks that fail the test
 
-        No response shows this harm, so the mock accepts the request and the test fails afterwards. In a seed these
-        only warn, and so does a spec of five fields that `/prompt` has returned at [level](settings.md#api-levels) 1.0.
+        These requests succeed on the real server, and do harm later. The mock accepts them too, and fails the test when
+        it ends. They only warn if they come from a seed. A spec of five fields also only warns if `/prompt` has
+        returned it at [API level](settings.md#api-levels) 1.0.
         [Feature 3](quotas.md#features) raises an account's execution quota.
 
         \(table { $0.treatment == .harms })
@@ -64,16 +65,18 @@ struct DifferenceList: ParsableCommand {
         ## Quirks that are reproduced in tests
 
         A test's world, and any under `exec`, has the [setting](settings.md) `likeProduction`, and responds to these as
-        production does. `serve` follows the documentation instead, and so do the profile `documented` and level 1.0.
+        production does. The mock follows the documentation instead under `serve` without `--like-production`, under the
+        profile `documented`, and at API level 1.0.
 
         ### Refused in production
 
-        Your code gets production's status and message, and the run's summary names the refusal. So does a spec of five
-        fields that production cannot read. A seed is not refused. If a world above level 1.0 accepts one of these
-        requests, the test fails afterwards.
+        Your code gets production's status and message, and the run's summary names the refusal. A spec of five fields
+        that production cannot read is refused in the same way. A seed is not refused. If a world accepts one of these
+        requests because `likeProduction` is off, the test fails afterwards, except at API level 1.0.
 
-        A start at the world's present instant is past, and so is one in the minute before the real present. A date that
-        is past on the world's clock, but not on the real one, is accepted with a warning.
+        A start that equals the world's present time is refused, because in production it would have passed when the
+        request arrives. So is a start within the last minute of the real clock. A date that is past on the world's
+        clock, but not on the real one, is accepted with a warning.
 
         \(table { $0.treatment == .refusedInProduction })
 
@@ -91,9 +94,10 @@ struct DifferenceList: ParsableCommand {
         meets one. When a request creates or updates a job, the mock checks its next 12 years for clock changes, distant
         runs and an endDate between two runs.
 
-        A seed's recurring job without a start, or with a past one, counts as started. So does a new job with a past
-        start. The control API resumes a paused job in spite of `idle-jobs-stay-idle`. That quirk, `planned-run-stays`,
-        `finished-jobs-are-rewritten` and `any-path-is-restored` can lose runs or data.
+        If a recurring job in a seed has no start or a past one, the mock assumes that its first run is over, and runs
+        it by its spec. It does the same for a new job whose past start it accepts. The control API resumes a paused job
+        in spite of `idle-jobs-stay-idle`. That quirk, `planned-run-stays`, `finished-jobs-are-rewritten` and
+        `any-path-is-restored` can lose runs or data.
 
         \(table { $0.treatment == .reproduced && $0.facts.isReported && !$0.isRefuted })
 
@@ -107,7 +111,8 @@ struct DifferenceList: ParsableCommand {
 
         ## Quirks that the default does not reproduce
 
-        Most of them warn. `--profile server` reproduces all but `unusual-clock-changes`, and those that are refuted.
+        For most of these, the mock follows the documentation and reports a difference. `--profile server` reproduces
+        them, except for `unusual-clock-changes` and those that the real server was found not to have.
 
         ### The mock's purpose or a source document says the opposite
 

@@ -16,9 +16,10 @@ struct Exec: ParsableCommand {
             The command finds the server in SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
             SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD. The pytest plugin uses this server \
             and its settings.
-            The exit code is the command's, or 128+n if signal n ended it. If the command succeeded, it is 1 for what \
-            production refuses or suffers from, an unknown route, a misspelt field, a missing handler or a failed \
-            Verdict option. It is 2 if nothing reached the mock, unless --min-operations is 0.
+            The exit code is the command's, or 128+n if signal n ended it. If the command succeeded, it is 1 for a \
+            request that would do harm in production, a failed webhook, a missing handler, an unknown route, a \
+            misspelt field or a failed Verdict option. It is 2 if nothing reached the mock, unless \
+            --min-operations is 0.
             """)
 
     @OptionGroup var network: NetworkFlags

@@ -78,7 +78,8 @@ struct FaultList: ParsableCommand {
 
         `SCHEDULER0_MOCK_FAULTS=precise-dates,new-field`, or a server's `--faults`, names *standing* faults. They are on in
         every test's world, whatever its seed, also after a reset or `DELETE faults`. A fault of the same name in the test or its
-        seed wins. The sweep takes any but those two for the test's own, and then [plans few variants](sweep-reference.md).
+        seed wins. A sweep treats a standing fault other than those two as one that the test has set, and then
+        [plans few variants](sweep-reference.md).
 
         The last column of the tables below was read in the real server's source code or inferred from it, not measured
         ([evidence](evidence/server-behaviour.md#14-edge-cases)).

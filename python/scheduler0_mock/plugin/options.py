@@ -41,7 +41,7 @@ OPTIONS = {
     "profile": "realistic (default); documented, for the API documentation; or server, for every known deviation",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
-    "accept_difference": "do not fail on this difference from the real server, or this hazard; repeatable",
+    "accept_difference": "do not fail on the finding of this name, such as a quirk or webhook-failed; repeatable",
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
     "execution_quota": "the runs that an account may make in a month: a number, or unlimited",
     "webhook_timeout": "how long a webhook handler may take: a duration such as 2m, or none (default: 30s)",
