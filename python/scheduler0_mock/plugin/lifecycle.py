@@ -114,10 +114,8 @@ class WorldsOfTest:
             for name, own in self._worlds.items():
                 self._hooks.pytest_scheduler0_mock_world_finished(item=item, name=name, world=own.world, failed=failed)
         finally:
-            for own in self._worlds.values():
-                with suppress(MockError):  # The deletion fails too, and the loss is noted then.
-                    self.verdict.judge(own, is_last=True)  # Fixtures make requests in their teardown too.
-            self.next_test.prepare()  # A verdict that came after this would wait for the set-up.
+            with self.verdict.judging_last(self._worlds.values()):
+                self.next_test.prepare()
             for own in self._worlds.values():
                 try:
                     self._delete(own, keep and own.is_in_reports)

@@ -115,8 +115,9 @@ class Variables:
         self._of_test.undo()
         self._has_world = True
         if self._is_unchanged(URL):  # A fixture's URL keeps its login.
-            values = {key: value for key, value in world.environment.items() if self._is_unchanged(key)}
-            self._set(values, self._of_test)
+            for key, value in world.environment.items():
+                if value != self._between_tests.get(key) and self._is_unchanged(key):
+                    self._of_test.setenv(key, value)
         self._avoid_proxy(world.url, self._of_test)
 
     def _is_unchanged(self, name: str) -> bool:

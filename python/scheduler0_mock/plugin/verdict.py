@@ -1,7 +1,7 @@
 """Asks the server whether a test's worlds fail it, and passes their reports on to the run's."""
 
-from collections.abc import Callable, Iterable
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
 
@@ -42,17 +42,37 @@ class Verdict:
                     fail(error)
         self.fail_on_new_findings()
 
-    def judge(self, own: OwnWorld, is_last: bool = False) -> None:
-        """Fetches and keeps a world's forbidden findings.
+    def judge(self, own: OwnWorld) -> None:
+        """Fetches and keeps a world's forbidden findings."""
+        if self._needs_verdict(own):
+            self._keep(own.world.call("POST", "test/verdict", self._facts(continues=True)))
 
-        Unused set-up is judged last, because a fixture's teardown may still use it.
+    @contextmanager
+    def judging_last(self, worlds: Iterable[OwnWorld]) -> Iterator[None]:
+        """Has the server judge the worlds while the body runs. Fixtures make requests in their teardown too.
+
+        Unused set-up is judged only now, because a teardown may still use it. If a world is lost, its deletion fails
+        too, and the loss is noted then.
         """
-        if (own.is_strict or own.is_in_reports) and own.saved_report is None:
-            continues = not (is_last and self._is_success)
-            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues}
-            verdict = own.world.call("POST", "test/verdict", facts)
-            self._forbidden += verdict["findings"]
-            unused.note(self._item, verdict.get("unused", []))
+        facts, waits = self._facts(continues=not self._is_success), []
+        for own in filter(self._needs_verdict, worlds):
+            with suppress(MockError):
+                waits.append(start_call(own.world, "POST", "test/verdict", facts))
+        yield
+        for wait in waits:
+            with suppress(MockError):
+                self._keep(wait())
+
+    @staticmethod
+    def _needs_verdict(own: OwnWorld) -> bool:
+        return (own.is_strict or own.is_in_reports) and own.saved_report is None
+
+    def _facts(self, continues: bool) -> dict[str, Any]:
+        return {"outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues}
+
+    def _keep(self, verdict: Any) -> None:
+        self._forbidden += verdict["findings"]
+        unused.note(self._item, verdict.get("unused", []))
 
     def start_end(self, own: OwnWorld, keep: bool) -> Callable[[], Any]:
         """Sends the request that ends a world's test, and returns the function that waits for its report.
