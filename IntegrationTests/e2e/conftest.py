@@ -1,20 +1,15 @@
 """Black-box tests of the built program. Run them with `make test-e2e`, or one file with `.ci/pytest FILE`."""
 
-import os
 import subprocess
 
 import pytest
 
 try:
-    from scheduler0_mock import Server
     from scheduler0_mock.binary import find_program
 except ModuleNotFoundError as error:
     raise pytest.UsageError(f"{error}: type `.ci/pytest FILE`, `make test-e2e` or `make test-all` instead") from None
 
 pytest_plugins = ["pytester"]
-#: Most tests are of the documented behaviour, and make mistakes on purpose. The others use the fixture `no_options`.
-DOCUMENTED = {"SCHEDULER0_MOCK_PROFILE": "documented", "SCHEDULER0_MOCK_STRICT": "0"}
-os.environ.update(DOCUMENTED)
 
 
 def pytest_configure(config):
@@ -23,26 +18,16 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "any_pytest: does not depend on pytest, so it is not repeated with the oldest")
 
 
-@pytest.fixture(scope="session", autouse=True)
-def documented_servers():
-    """A `Server` does not read the variable."""
-    create = Server.__init__
-
-    def create_documented(self, **options):
-        if os.environ.get("SCHEDULER0_MOCK_PROFILE") == "documented" and "profile_file" not in options:
-            options.setdefault("profile", "documented")
-        create(self, **options)
-
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Server, "__init__", create_documented)
-        yield
+@pytest.fixture
+def documented(monkeypatch):
+    """For a test of the documented behaviour: the programs that it starts have that profile."""
+    monkeypatch.setenv("SCHEDULER0_MOCK_PROFILE", "documented")
 
 
 @pytest.fixture
-def no_options(monkeypatch):
-    """The programs that the test starts have their defaults."""
-    for name in DOCUMENTED:
-        monkeypatch.delenv(name)
+def mistakes(monkeypatch):
+    """For a test that makes mistakes on purpose: they are only warnings in the programs that it starts."""
+    monkeypatch.setenv("SCHEDULER0_MOCK_STRICT", "0")
 
 
 @pytest.fixture(scope="session")

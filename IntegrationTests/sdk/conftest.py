@@ -51,8 +51,12 @@ def world_name(request):
 
 
 @pytest.fixture
-def world(server, world_name):
-    return World(server, world_name)
+def world(server, world_name, request, monkeypatch):
+    world = World(server, world_name)
+    if request.node.get_closest_marker("documented"):
+        world.admin("PUT", "/settings", {"profile": "documented"})
+        monkeypatch.setattr(watch, "allows_year_one", False)
+    return world
 
 
 def pytest_terminal_summary(terminalreporter, config):

@@ -99,6 +99,7 @@ CALLS = {
 
 
 @pytest.mark.parametrize("name", CALLS)
+@pytest.mark.documented
 def test_an_unknown_account_is_404(world, name):
     with refused(404):
         CALLS[name](world.operator, MISSING_ID)
@@ -154,6 +155,7 @@ def test_adding_a_feature_twice_keeps_one(world):
     assert held(world, ACCOUNT) == [5]
 
 
+@pytest.mark.documented
 def test_wrong_features(world):
     with refused(400, exactly="feature id is required"):
         world.api.add_feature_to_account(ACCOUNT, FeatureRequest(feature_id=0))

@@ -130,6 +130,7 @@ def test_who_may(world):
         world.anonymous().get_account_ai_settings(ACCOUNT)
 
 
+@pytest.mark.documented
 def test_the_placeholder_of_the_readme_is_400(world):
     with refused(400, exactly="invalid x-account-id header"):
         world.api.get_account_ai_settings("account-id")

@@ -8,6 +8,7 @@ import pytest
 from support.world import REQUEST_ID, assert_utc, job, refused
 
 
+@pytest.mark.documented
 def test_a_finished_task_tells_everything(world):
     request = world.api.create_job(job(data="payload"))["data"]
     task = world.api.get_async_task(request)["data"]
@@ -44,6 +45,7 @@ def test_a_task_belongs_to_its_account(world):
         world.api.get_async_task(request, account_id_override="456")
 
 
+@pytest.mark.documented
 def test_tasks_need_the_read_scope(world):
     request = world.api.create_job(job())["data"]
     assert world.scoped("read").get_async_task(request)["data"]["state"] == 2
@@ -54,6 +56,7 @@ def test_tasks_need_the_read_scope(world):
 
 
 @pytest.mark.virtual_time
+@pytest.mark.documented
 def test_a_get_waits_until_the_task_ends(world):
     world.admin("PUT", "/tasks", {"mode": "manual"})
     request = world.api.create_job(job())["data"]
@@ -73,6 +76,7 @@ def test_a_get_waits_until_the_task_ends(world):
 
 
 @pytest.mark.virtual_time
+@pytest.mark.documented
 def test_a_failed_task_creates_nothing_and_says_why(world):
     world.admin("PUT", "/tasks", {"mode": "manual"})
     request = world.api.create_job(job())["data"]

@@ -64,6 +64,7 @@ def test_a_body_of_the_wrong_kind(world, method, path, body):
     refused_clearly(world.raw(method, path, body=body))
 
 
+@pytest.mark.documented
 def test_an_empty_body_is_named(world):
     for path in ("/jobs", "/projects", "/executors", "/credentials", "/local-executors", "/prompt"):
         answer = world.raw("POST", path, body=b"")
@@ -178,6 +179,7 @@ def test_html_is_escaped_as_go_does(world):
     assert b"\\u003cb\\u003e\\u0026" in world.raw("POST", "/projects", body={**GOOD_PROJECT, "name": "<b>&"}).body
 
 
+@pytest.mark.documented
 def test_a_nul_character_is_refused_not_cut_off(world):
     answer = world.raw("POST", "/projects", body={**GOOD_PROJECT, "name": "a\x00b"})
     assert answer.status == 422

@@ -34,6 +34,7 @@ def test_wrong_ids(world, plural, wrong):
 
 @pytest.mark.parametrize("unknown", ["0", "-1", "9223372036854775807"])
 @pytest.mark.parametrize("plural", ["projects", "jobs", "executors", "credentials"])
+@pytest.mark.documented
 def test_unknown_ids(world, plural, unknown):
     refused_clearly(world.raw("GET", f"/{plural}/{unknown}"), (400, 404))
 
@@ -54,6 +55,7 @@ def test_numbers_out_of_reach(world, query):
         refused_clearly(world.raw("GET", f"/{plural}?{query}"), (400, 429))
 
 
+@pytest.mark.documented
 def test_a_negative_offset_is_never_a_crash(world):
     for path in ("/projects?offset=-1", "/jobs?offset=-1", "/executions?offset=-1", "/executions?limit=-1"):
         assert world.raw("GET", path).status in (200, 400, 429)

@@ -57,6 +57,7 @@ def test_the_secret_is_told_once(world):
         assert b"api-secret" not in answer.body
 
 
+@pytest.mark.documented
 def test_the_secret_has_its_old_name_beside_the_new_one_at_level_1_0(world, api_level):
     credential = world.api.create_credential(body("read"))["data"]
     if api_level == "1.0":
@@ -169,6 +170,7 @@ def test_wrong_lists(world, keywords, status, message):
     "column", ["id", "date_created", "date_modified", "created_by", "modified_by", "deleted_by", "expires_at"]
 )
 @pytest.mark.parametrize("direction", ["asc", "DESC"])
+@pytest.mark.documented
 def test_every_order_works(world, column, direction):
     world.api.create_credential(body("read"))
     page = world.api.list_credentials(order_by=column, order_by_direction=direction)["data"]
@@ -183,6 +185,7 @@ def test_get_credential(world):
         assert read[field] == made[field]
 
 
+@pytest.mark.documented
 def test_a_credential_of_another_account_is_unknown(world):
     other, _ = world.credential("read", account="456")
     with refused(404, "credential not found"):
@@ -202,6 +205,7 @@ def test_a_credential_of_another_account_is_unknown(world):
     ],
     ids=["get", "update", "delete", "archive"],
 )
+@pytest.mark.documented
 def test_unknown_and_placeholder(world, call):
     with refused(404, "credential not found"):
         call(world.api, MISSING_ID)
@@ -209,6 +213,7 @@ def test_unknown_and_placeholder(world, call):
         call(world.api, "credential-id")
 
 
+@pytest.mark.documented
 def test_update_credential(world):
     made, client = world.credential("read")
     answer = world.api.update_credential(made["id"], CredentialUpdateRequestBody(modified_by="me", archived=True))
@@ -235,6 +240,7 @@ def test_an_api_key_never_changes(world):
     assert client.list_projects()["data"]["total"] == 1
 
 
+@pytest.mark.documented
 def test_archive_credential(world):
     made, client = world.credential("read")
     assert client.list_projects()["success"]
@@ -254,6 +260,7 @@ def test_archiving_needs_who_did_it(world):
     assert client.list_projects()["success"]
 
 
+@pytest.mark.documented
 def test_delete_credential(world):
     made, client = world.credential("read")
     assert world.api.delete_credential(made["id"], CredentialDeleteRequestBody(deleted_by="auditor")) is None

@@ -104,6 +104,7 @@ def test_the_seeds_executor(world):
     assert executor["webhookUrl"].endswith("/__sink/quickstart")
 
 
+@pytest.mark.documented
 def test_list_executors(world):
     made = [make(world, WEBHOOK, name=f"hook {n}")["id"] for n in range(4)]
     page = world.api.list_executors(limit=10, offset=0, order_by="date_created", order_by_direction="desc")["data"]
@@ -114,6 +115,7 @@ def test_list_executors(world):
     assert second["executors"][0]["name"] == "hook 1"
 
 
+@pytest.mark.documented
 def test_an_empty_list_is_a_list(world):
     page = world.api.list_executors(account_id_override="456")["data"]
     assert_page(page, "executors", 0, 0, 10)
@@ -121,6 +123,7 @@ def test_an_empty_list_is_a_list(world):
 
 
 @pytest.mark.parametrize("column", ["id", "date_created", "date_modified", "created_by", "modified_by", "deleted_by"])
+@pytest.mark.documented
 def test_every_order_works(world, column):
     for direction in ("asc", "desc"):
         assert world.api.list_executors(order_by=column, order_by_direction=direction)["data"]["total"] == 1
@@ -136,11 +139,13 @@ def test_every_order_works(world, column):
         ({"order_by_direction": "up"}, 400, "invalid order by direction. Must be ASC or DESC"),
     ],
 )
+@pytest.mark.documented
 def test_wrong_lists(world, keywords, status, message):
     with refused(status, message):
         world.api.list_executors(**keywords)
 
 
+@pytest.mark.documented
 def test_update_executor_answers_the_updated_one(world):
     executor = make(world, WEBHOOK)
     answer = world.api.update_executor(executor["id"], change(webhook_method="PUT"))["data"]
@@ -161,6 +166,7 @@ def test_wrong_updates(world):
     assert world.api.get_executor(EXECUTOR)["data"]["name"] != "updated-executor"
 
 
+@pytest.mark.documented
 def test_delete_executor(world):
     executor = make(world, WEBHOOK)["id"]
     assert world.api.delete_executor(executor, ExecutorDeleteRequestBody(deleted_by="me")) is None
@@ -182,6 +188,7 @@ def test_deleting_needs_who_did_it(world):
     [lambda c, i: c.get_executor(i), lambda c, i: c.update_executor(i, change()), delete],
     ids=["get", "update", "delete"],
 )
+@pytest.mark.documented
 def test_unknown_foreign_and_placeholder(world, call):
     with refused(404):
         call(world.api, MISSING_ID)

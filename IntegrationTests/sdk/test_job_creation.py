@@ -40,6 +40,7 @@ def test_the_location_of_a_created_job_is_its_task(world):
     assert answer.headers["Location"] == f"/async-tasks/{answer.data}"
 
 
+@pytest.mark.documented
 def test_the_job_exists_when_its_task_has_ended(world):
     task = world.api.get_async_task(world.api.create_job(job(**WHOLE))["data"])["data"]
     assert task["state"] == 2
@@ -60,6 +61,7 @@ def test_the_job_exists_when_its_task_has_ended(world):
     assert_utc(read["dateCreated"])
 
 
+@pytest.mark.documented
 def test_what_a_job_gets_without_asking(world):
     made = world.new_jobs(job(created_by=None))[0]
     read = world.api.get_job(made["id"])["data"]
@@ -75,6 +77,7 @@ def test_past_dates_are_accepted(world):
     assert world.api.get_job(made["id"])["data"]["endDate"] == "2024-12-31T23:59:59Z"
 
 
+@pytest.mark.documented
 def test_a_date_with_an_offset_keeps_its_instant(world):
     made = world.new_job(start_date="2124-01-01T09:00:00-05:00", timezone="America/New_York")
     assert world.api.get_job(made["id"])["data"]["startDate"] == "2124-01-01T14:00:00Z"

@@ -53,6 +53,7 @@ def test_jobs_of_a_project(world):
     "id project_id spec date_created timezone account_id date_modified modified_by deleted_by executor_id "
     "start_date end_date retry_max".split(),
 )
+@pytest.mark.documented
 def test_every_order_works(world, column):
     world.new_jobs(job(), job(retry_max=2))
     for direction in ("asc", "desc"):
@@ -96,6 +97,7 @@ def test_update_job_changes_what_it_is_given(world):
         assert after[kept] == before[kept]
 
 
+@pytest.mark.documented
 def test_update_job_keeps_dates_in_other_zones(world):
     made = world.new_job(start_date="2124-06-01T12:00:00Z", timezone="Asia/Tokyo")["id"]
     for n in range(3):

@@ -134,6 +134,7 @@ def test_a_report_counts_toward_the_quota(world):
     [lambda c, i: c.pull_local_executor_jobs(i), lambda c, i: c.report_local_executions(i, [report()])],
     ids=["pull", "report"],
 )
+@pytest.mark.documented
 def test_wrong_executors(world, call):
     with refused(404, exactly="local executor not found"):
         call(world.api, MISSING_ID)

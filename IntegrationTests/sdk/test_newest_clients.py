@@ -86,6 +86,7 @@ def test_credentials(call, api_level):
     call("POST", f"/credentials/{made['id']}/archive", {"archivedBy": "go"}, 204)
 
 
+@pytest.mark.documented
 def test_executors(call):
     """Go sends the members of other kinds empty."""
     empty = {"region": "", "cloudProvider": "", "cloudResourceUrl": ""}
@@ -156,6 +157,7 @@ def test_schedule(call):
     assert old["jobs"][0]["timezone"] == "Europe/Berlin"
 
 
+@pytest.mark.documented
 def test_the_log_of_prompts(call):
     for prompt in ("Remind me every Monday at 9 AM", "Remind me every Tuesday at 9 AM"):
         call("POST", "/ai/prompt", {"prompt": prompt})

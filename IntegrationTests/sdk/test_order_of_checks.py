@@ -56,6 +56,7 @@ def test_an_unknown_path_is_404_for_everybody(world, headers, path):
         ("OPTIONS", "/projects", {"GET", "POST"}),
     ],
 )
+@pytest.mark.documented
 def test_a_wrong_method_is_405_for_everybody(world, method, path, allowed):
     answer = world.raw(method, path, {})
     assert answer.status == 405
@@ -231,6 +232,7 @@ def test_post_credentials_one_fault_after_the_other(world):
     assert post({"createdBy": "me", "scopes": ["read", "read"]}) == (400, "duplicate scope: read")
 
 
+@pytest.mark.documented
 def test_accounts_path_before_body_before_account(world):
     put = lambda path, body: world.raw("PUT", f"/accounts/{path}/feature", body=body)
     assert put("abc", b"{").status == 400
@@ -240,6 +242,7 @@ def test_accounts_path_before_body_before_account(world):
     assert put("999", {"featureId": 1}).status == 404
 
 
+@pytest.mark.documented
 def test_prompt_one_fault_after_the_other(world):
     post = lambda body: said(world.raw("POST", "/prompt", body=body))
     assert post(b"") == (400, "request body required")
@@ -249,6 +252,7 @@ def test_prompt_one_fault_after_the_other(world):
     assert post({"prompt": "x" * 161, "purposes": ["p"] * 6}) == (400, "prompt must be less than 160 characters")
 
 
+@pytest.mark.documented
 def test_errors_are_words_in_data(world):
     """The documented envelope: `data` of an error is its message, a text."""
     asked = [

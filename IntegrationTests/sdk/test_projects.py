@@ -135,6 +135,7 @@ def test_the_account_may_come_with_the_body(world):
     assert world.api.create_project(project)["data"]["accountId"] == 456
 
 
+@pytest.mark.documented
 def test_update_project(world):
     project = world.new_project("Steady")
     changed = world.api.update_project(project["id"], change())["data"]

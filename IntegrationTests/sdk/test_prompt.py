@@ -156,6 +156,7 @@ LIMITS = [
 
 
 @pytest.mark.parametrize("fields, message", LIMITS, ids=[message[:40] for _, message in LIMITS])
+@pytest.mark.documented
 def test_limits(world, fields, message):
     with refused(400, exactly=message):
         world.api.create_job_from_prompt(ask(**fields))

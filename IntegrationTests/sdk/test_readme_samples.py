@@ -16,7 +16,6 @@ import warnings
 import pytest
 from scheduler0 import NewBasicAuthClient
 
-from support import watch
 from support.samples import LAW, PORT, SAMPLES, Run, needs_readme, sample
 from support.server import Server
 from support.world import REQUEST_ID, World, job, refused
@@ -38,7 +37,7 @@ def plain_server(tmp_path_factory):
         warnings.warn(f"port {PORT} is taken: the samples run with the port, and the port only, replaced")
     with pytest.MonkeyPatch.context() as patch:
         patch.chdir(tmp_path_factory.mktemp("plain"))  # Backups go to the server's working directory.
-        server = Server(port=0 if taken else None, profile=None).start()
+        server = Server(port=0 if taken else None).start()
     with server:
         if not taken:
             assert server.url == f"http://127.0.0.1:{PORT}"
@@ -46,8 +45,7 @@ def plain_server(tmp_path_factory):
 
 
 @pytest.fixture
-def plain(plain_server, monkeypatch):
-    monkeypatch.setattr(watch, "allows_year_one", True)
+def plain(plain_server):
     world = World(plain_server)
     world.admin("POST", "/reset")
     world.url = LAW if plain_server.url.endswith(f":{PORT}") else plain_server.url

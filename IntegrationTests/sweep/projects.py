@@ -20,6 +20,8 @@ TRUE_FINDINGS = {
     "digest": {"real-server:retry-max-three"},
     "publisher": {"real-server:retry-max-three", "real-server:planned-run-stays"},
 }
+#: For code that was written from the documentation, in which the sweep is to find what that costs.
+AS_DOCUMENTED = {"SCHEDULER0_MOCK_PROFILE": "documented", "SCHEDULER0_MOCK_STRICT": "0"}
 PLUGINS = {
     "auctions": ["pytest_asyncio.plugin"],
     "podpoller": ["pytest_asyncio.plugin"],
@@ -52,9 +54,6 @@ def run_pytest(folder, *arguments, plugins=(), paths=(), **variables):
     program = Path(os.environ.get("SCHEDULER0_MOCK_BINARY", ROOT / ".build/debug/scheduler0-mock")).resolve()
     environment = {
         **os.environ,
-        # These applications were written from the documentation, and the sweep is to find what that costs them.
-        "SCHEDULER0_MOCK_PROFILE": "documented",
-        "SCHEDULER0_MOCK_STRICT": "0",
         "COLUMNS": "1000",
         "PYTHONPATH": os.pathsep.join(map(str, [ROOT / "python", *paths])),
         "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
@@ -80,11 +79,11 @@ class Sweep:
         self.rows = json.loads((folder / "report.json").read_text())["sweep"]
 
 
-def sweep_application(folder, application, bug, *arguments):
+def sweep_application(folder, application, bug, *arguments, **variables):
     if application in CORRECT:
         shutil.copy(HERE / "correct" / f"{application}.py", folder)
     else:
         shutil.copytree(HERE / "applications" / application, folder, dirs_exist_ok=True)
     if (patch := folder / f"bugs/{bug}.patch").exists():
         subprocess.run(["patch", "--silent", "-p1", "-i", patch], cwd=folder, check=True)
-    return Sweep(folder, *arguments, plugins=PLUGINS.get(application, []), BUG=bug or "")
+    return Sweep(folder, *arguments, plugins=PLUGINS.get(application, []), BUG=bug or "", **variables)

@@ -9,14 +9,14 @@ import tempfile
 from collections import Counter
 from pathlib import Path
 
-from projects import APPLICATIONS, CORRECT, ROOT, TRUE_FINDINGS, bugs, sweep_application
+from projects import APPLICATIONS, AS_DOCUMENTED, CORRECT, ROOT, TRUE_FINDINGS, bugs, sweep_application
 
 OUTPUTS = ROOT / ".build/sweep-score"
 
 
 def sweep(application, bug):
     with tempfile.TemporaryDirectory() as folder:
-        result = sweep_application(Path(folder), application, bug)
+        result = sweep_application(Path(folder), application, bug, **AS_DOCUMENTED)
     (OUTPUTS / f"{application}-{bug or 'correct'}.txt").write_text(result.output)
     return result
 

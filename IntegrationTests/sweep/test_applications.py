@@ -4,10 +4,9 @@ asyncio with httpx: auctions, podpoller. A subprocess: backups, irrigate. FastAP
 Django: gym, rentroll. Flask: standup, markdowns, publisher. Worker threads: digest. score.py runs every bug.
 """
 
-from functools import partial
 
 import pytest
-from projects import CORRECT, SWEEP, only, sweep_application
+from projects import AS_DOCUMENTED, CORRECT, SWEEP, only, sweep_application
 
 #: The correct versions of publisher and digest would really fail there.
 DOCUMENTED_ONLY = f"{SWEEP}-skip=real-server"
@@ -15,7 +14,12 @@ DOCUMENTED_ONLY = f"{SWEEP}-skip=real-server"
 
 @pytest.fixture
 def sweep(tmp_path):
-    return partial(sweep_application, tmp_path)
+    def run(application, *arguments):
+        # Under the defaults, the tests of these already fail without a sweep, as they would in production.
+        fails = application in ("auctions", "digest", "publisher", "test_strict_data")
+        return sweep_application(tmp_path, application, *arguments, **(AS_DOCUMENTED if fails else {}))
+
+    return run
 
 
 @pytest.mark.parametrize(

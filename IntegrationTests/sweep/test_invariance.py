@@ -3,7 +3,7 @@
 import shutil
 
 import pytest
-from projects import HERE, SWEEP, Sweep
+from projects import AS_DOCUMENTED, HERE, SWEEP, Sweep
 
 CAUSES = {"other-jobs", "transient-503:deleteJob", "webhook-overlap"}
 INSTALLED = ".tox/py/lib/site-packages"
@@ -24,7 +24,9 @@ def sweep(folder, bugs, application=".", tests="tests", source="", style=""):
         (folder / place).mkdir(parents=True, exist_ok=True)
         shutil.copy(HERE / "invariance" / name, folder / place)
     (folder / "pytest.ini").write_text(f"[pytest]\nscheduler0_mock_source = {source}\n")
-    return Sweep(folder, plugins=["pytest_check.plugin"], paths=[folder / application], BUGS=bugs, STYLE=style)
+    # The shop lists its jobs without waiting for their tasks.
+    variables = {**AS_DOCUMENTED, "BUGS": bugs, "STYLE": style}
+    return Sweep(folder, plugins=["pytest_check.plugin"], paths=[folder / application], **variables)
 
 
 @pytest.mark.parametrize("bugs", ["", "1"], ids=["correct", "bugs"])

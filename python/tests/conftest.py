@@ -9,9 +9,6 @@ import pytest
 
 pytest_plugins = ["pytester"]
 PROGRAM = pathlib.Path(sys.prefix, "bin", "scheduler0-mock")
-#: Most tests are of the documented behaviour, and make mistakes on purpose. The others use the fixture `no_options`.
-DOCUMENTED = {"SCHEDULER0_MOCK_PROFILE": "documented", "SCHEDULER0_MOCK_STRICT": "0"}
-os.environ.update(DOCUMENTED)
 
 
 @pytest.fixture(autouse=True)
@@ -20,14 +17,18 @@ def clean(monkeypatch):
     for name in list(os.environ):
         if name.startswith("SCHEDULER0_") or name == "PYTEST_ADDOPTS":
             monkeypatch.delenv(name)
-    for name, value in DOCUMENTED.items():
-        monkeypatch.setenv(name, value)
 
 
 @pytest.fixture
-def no_options(clean, monkeypatch):
-    for name in DOCUMENTED:
-        monkeypatch.delenv(name)
+def documented(monkeypatch):
+    """For a test of the documented behaviour: the programs that it starts have that profile."""
+    monkeypatch.setenv("SCHEDULER0_MOCK_PROFILE", "documented")
+
+
+@pytest.fixture
+def mistakes(monkeypatch):
+    """For a test that makes mistakes on purpose: they are only warnings in the programs that it starts."""
+    monkeypatch.setenv("SCHEDULER0_MOCK_STRICT", "0")
 
 
 @pytest.fixture(autouse=True)

@@ -62,7 +62,7 @@ def test_every_key_is_read_from_a_toml_file(check, file, section):
 
 
 @pytest.mark.parametrize("file, section", TOML_FILES[:2])
-def test_a_run_takes_lists_booleans_and_numbers_where_warnings_are_errors(no_options, pytester, passes, file, section):
+def test_a_run_takes_lists_booleans_and_numbers_where_warnings_are_errors(pytester, passes, file, section):
     settings = {
         "environment": ["KEY=$SCHEDULER0_API_KEY"],
         "accept_difference": ["old-path"],

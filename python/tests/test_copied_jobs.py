@@ -26,7 +26,9 @@ def post(path, body):
 def subscribe(data, url=os.environ["OWN_URL"], spec="0 0 9 * * *", start="2026-01-01T09:00:00Z"):
     executor = {"name": data, "type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST", "createdBy": "shop"}
     job = {"projectId": 123, "timezone": "UTC", "createdBy": "shop", "spec": spec, "startDate": start, "data": data}
-    post("/jobs", [{**job, "executorId": post("/executors", {**executor, "webhookSecret": "s3"})["id"]}])
+    task = post("/jobs", [{**job, "executorId": post("/executors", {**executor, "webhookSecret": "s3"})["id"]}])
+    polls = (requests.get(f"{API}/async-tasks/{task}", headers=HEADERS).json()["data"] for _ in range(10))
+    assert any(each["state"] == 2 for each in polls)
 
 def jobs():
     return sorted(job["data"] for job in requests.get(API + "/jobs", headers=HEADERS).json()["data"]["jobs"])

@@ -26,7 +26,8 @@ TENANT = contextvars.ContextVar("tenant")
 
 
 def daily(world, executor=456, data="tea"):
-    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "executorId": executor, "data": data})
+    job = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z", "executorId": executor, "data": data}
+    world.call("POST", "jobs", job)
 
 
 def executor_at(world, url):
@@ -62,6 +63,7 @@ def test_a_function_runs_on_the_tests_thread_in_the_order_of_the_jobs(scheduler0
         assert database.execute("SELECT * FROM seen").fetchall() == [(str(number), "acme") for number in range(20)]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_function_may_read_headers_and_return_a_status(scheduler0_mock):
     scheduler0_mock.deliver_to(lambda _, headers: 418 if headers["X-Webhook-Secret"] == "s3" else 200, secret="s3")
     daily(scheduler0_mock)
@@ -88,6 +90,7 @@ def test_a_job_that_is_due_at_once_waits_for_the_tests_thread(scheduler0_mock):
     assert threads == [threading.current_thread()]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_handler_may_call_the_mock_and_end_the_test(scheduler0_mock):
     scheduler0_mock.deliver_to(lambda _: pytest.fail(f"{scheduler0_mock.client().list_jobs()['data']['total']} job"))
     daily(scheduler0_mock)
@@ -95,6 +98,7 @@ def test_a_handler_may_call_the_mock_and_end_the_test(scheduler0_mock):
         scheduler0_mock.advance(days=1)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_an_error_that_ends_the_test_is_raised_once(scheduler0_mock, monkeypatch):
     note = Handling.note
     monkeypatch.setattr(Handling, "note", lambda *arguments: (time.sleep(0.1), note(*arguments)))
@@ -245,6 +249,7 @@ async def test_advance_async_runs_a_synchronous_handler_on_the_worlds_time(sched
 
 
 @pytest.mark.asyncio
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 async def test_a_handler_that_starts_a_loop_works_as_the_report_advises(scheduler0_mock):
     def handle(webhook):
         with closing(asyncio.sleep(0)) as work:
@@ -322,7 +327,7 @@ import pytest, shop
 @pytest.mark.parametrize("app", [shop.asgi, shop.wsgi], ids=["asgi", "wsgi"])
 def test_due(scheduler0_mock, app):
     scheduler0_mock.deliver_to(app, "/due")
-    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"})
     assert scheduler0_mock.advance(days=2).failed == 0
 """, "-p", "no:logging", "--capture=no", "--color=no", failed=2)
     assert text.count("the webhook handler raised 2 times:") == text.count("line 8, in charge_card") == 2
@@ -330,7 +335,7 @@ def test_due(scheduler0_mock, app):
     assert "\x1b" not in text and not [line for line in text.splitlines() if line.lstrip().startswith("::")]
 
 
-def test_the_status_of_an_error_handler_decides(fails, no_options):
+def test_the_status_of_an_error_handler_decides(fails):
     text = fails("""
 import flask, pytest
 
@@ -343,7 +348,7 @@ def test_due(scheduler0_mock, status):
     app.post("/due")(due)
     app.errorhandler(Exception)(lambda error: ("sorry", status))
     scheduler0_mock.deliver_to(app, "/due")
-    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"})
     scheduler0_mock.advance(days=1)
 """, passed=1, failed=1)
     assert "webhook-failed" in text and "got 400: sorry" in text
@@ -358,9 +363,10 @@ def world(scheduler0_mock_server):
     world = scheduler0_mock_server.world("x")
     world.freeze("2026-01-01")
     world.deliver_to(lambda webhook: 1 / 0)
-    world.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"})
     return world
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_earlier(world): world.advance(days=3)
 def test_fails(world): assert world.advance(days=2).failed == 0
 """, passed=1, failed=1)
@@ -397,10 +403,11 @@ from scheduler0_mock.forwarding import RECEIVERS
 from scheduler0_mock.receivers.handling import Handling
 
 @pytest.mark.parametrize("application", [get_wsgi_application, get_asgi_application])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_due(db, scheduler0_mock, application):
     Group.objects.create(name="uncommitted")
     scheduler0_mock.deliver_to(application(), "/due")
-    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"})
     scheduler0_mock.advance(days=1)
     scheduler0_mock.client()._post("/executors/456/test-invoke", {})
     asyncio.run(scheduler0_mock.advance_async(days=1))
@@ -412,6 +419,7 @@ def test_due(db, scheduler0_mock, application):
 
 
 @pytest.mark.asyncio
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 async def test_a_manual_run_reaches_the_tests_loop_as_the_report_advises(scheduler0_mock):
     loop = asyncio.get_running_loop()
 

@@ -28,7 +28,10 @@ def create_executor():
 
 def subscribe(executor=456):
     job = {"projectId": PROJECT, "executorId": executor, "timezone": "UTC", "createdBy": "shop", "spec": "0 0 9 * * *"}
-    session.post(f"{API}/jobs", json=[{**job, "startDate": "2026-06-01T09:00:00Z"}]).raise_for_status()
+    response = session.post(f"{API}/jobs", json=[{**job, "startDate": "2026-06-01T09:00:00Z"}])
+    response.raise_for_status()
+    task = f"{API}/async-tasks/{response.json()['data']}"
+    assert any(session.get(task).json()["data"]["state"] == 2 for _ in range(10))
     return session.get(f"{API}/jobs").json()["data"]["total"]
 """
 TESTS = """

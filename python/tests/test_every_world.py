@@ -62,11 +62,12 @@ def test_own_world(scheduler0_mock): create(scheduler0_mock)
 
 
 def test_a_strict_marker_covers_only_its_test(pytester):
+    """A start that does not match the spec fails a test only in strict mode."""
     pytester.makepyfile(HEADER + OWN_SERVER + """
-def test_lax(shared): create(shared, "0 9 * * *")
+def test_lax(shared): create(shared, "0 0 8 * * *")
 
 @pytest.mark.scheduler0_mock(strict=True)
-@pytest.mark.parametrize("spec", ["0 0 9 * * *", "0 9 * * *"])
+@pytest.mark.parametrize("spec", ["0 0 9 * * *", "0 0 8 * * *"])
 def test_strict(shared, spec): create(shared, spec)
 """)
     pytester.runpytest_subprocess().assert_outcomes(passed=2, failed=1)

@@ -1,8 +1,6 @@
 """Without a path, an application does not get the webhooks of executor 456. A test that meant it to fails."""
 
-import pytest
 
-pytestmark = pytest.mark.usefixtures("no_options")
 START = """
 import pytest
 

@@ -34,7 +34,7 @@ def test_only_the_functions_own_parameter_beats_its_marker(passes):
         mark = pytest.mark.scheduler0_mock
         SERVER = mark(profile="server", faults="task-fails")
         OWN = mark(profile="documented", faults="no-leader")
-        pytestmark = mark(profile="documented")
+        pytestmark = mark(profile="documented", accept_difference="unused")
 
         def check(world, profile):
             fault = "task-fails" if profile == "server" else "no-leader"

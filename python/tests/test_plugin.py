@@ -13,8 +13,8 @@ import scheduler0_mock
 DAILY = """
 from scheduler0.types import JobRequestBody
 
-def daily(client):
-    body = JobRequestBody(project_id=123, executor_id=456, timezone="UTC", spec="0 9 * * *", created_by="me")
+def daily(client, spec="0 0 9 * * *", start="2026-01-01T09:00:00Z"):
+    body = JobRequestBody(project_id=123, executor_id=456, timezone="UTC", spec=spec, start_date=start, created_by="me")
     return client.get_async_task(client.create_job(body)["data"])
 """
 
@@ -32,15 +32,19 @@ class my_service:
             "name": "reminders", "type": "webhook_url", "webhookUrl": f"{client.base_url}/__sink/reminders",
             "webhookMethod": "POST", "webhookSecret": "secret", "createdBy": "me"})["data"]["id"]
 
-    def every(self, spec, what):
+    def every(self, spec, what, start):
         body = JobRequestBody(
-            project_id=123, executor_id=self.executor, timezone="UTC", spec=spec, data=what, created_by="me")
+            project_id=123, executor_id=self.executor, timezone="UTC", spec=spec, start_date=start, data=what,
+            created_by="me")
         try:
             task = self.client.create_job(body)
         except requests.HTTPError:
             task = self.client.create_job(body)
-        done = self.client.get_async_task(task["data"])
-        return SimpleNamespace(**json.loads(done["data"]["output"])[0])
+        for _ in range(10):
+            done = self.client.get_async_task(task["data"])["data"]
+            if done["state"] == 2 and done["output"]:
+                return SimpleNamespace(**json.loads(done["output"])[0])
+        raise TimeoutError(done)
 """
 
 
@@ -52,7 +56,7 @@ from service import my_service
 
 def test_retry(scheduler0_mock):
     scheduler0_mock.fault("status", status=503, times=1, where={"path": "/jobs"})
-    job = my_service(scheduler0_mock.client()).every("0 9 * * *", "tea")
+    job = my_service(scheduler0_mock.client()).every("0 0 9 * * *", "tea", start="2026-01-01T09:00:00Z")
     assert [r.status for r in scheduler0_mock.requests(path="/jobs")] == [503, 202]
     assert scheduler0_mock.advance(days=7).fired == 7
     hook = scheduler0_mock.sink("reminders").wait(count=7, timeout=5)[0]
@@ -156,12 +160,13 @@ def test_the_debugger_begins_with_what_happened(pytester):
 
 
 def test_a_failed_test_tells_why_nothing_runs(fails):
-    text = fails(DAILY.replace("0 9 * * *", "0 9 30 2 *") + """
+    text = fails(DAILY + """
 def test_never(scheduler0_mock):
-    daily(scheduler0_mock.client())
+    daily(scheduler0_mock.client(), "0 0 9 30 2 *", start=None)
+    scheduler0_mock.sink("quickstart").wait()  # A job without a start runs at once, whatever its spec.
     assert scheduler0_mock.advance(days=7).fired == 7
 """)
-    assert "job 1, `0 9 30 2 *`: impossible" in text
+    assert "job 1, `0 0 9 30 2 *`: impossible" in text
     # The assertion itself is short enough to be read.
     assert "Advance(from_=2026-01-01T00:00:00Z, to=2026-01-08T00:00:00Z, fired=0, succeeded=0, failed=0).fired" in text
 
@@ -177,10 +182,11 @@ class Receiver(http.server.BaseHTTPRequestHandler):
 
 def test_refused(scheduler0_mock):
     with http.server.HTTPServer(("127.0.0.1", 0), Receiver) as receiver:
-        threading.Thread(target=receiver.handle_request).start()
+        threading.Thread(target=receiver.handle_request, daemon=True).start()
         client = scheduler0_mock.client()
         url = f"http://127.0.0.1:{receiver.server_port}/hook"
-        client._put("/executors/456", {"webhookUrl": url, "modifiedBy": "me"})
+        executor = {"name": "app", "type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST"}
+        client._put("/executors/456", {**executor, "modifiedBy": "me"})
         daily(client)
         assert scheduler0_mock.advance(days=1).failed == 0
 """)
@@ -193,8 +199,9 @@ def test_a_client_that_goes_elsewhere_is_told_where_the_world_is(fails):
 
 
 def test_a_failed_test_names_sync_time_and_the_quirks_that_it_met(fails):
-    source = DAILY.replace("spec=", 'start_date="2099-06-01T00:00:00Z", spec=')
-    source += "def test_daily(scheduler0_mock): assert not daily(scheduler0_mock.client())"
+    source = DAILY + """
+def test_daily(scheduler0_mock): assert not daily(scheduler0_mock.client(), "0 9 * * *", "2099-06-01T00:00:00Z")
+"""
     text = fails(source, "--scheduler0-mock-profile=server")
     assert "the clocks differ" in text and "scheduler0_mock_sync_time = true" in text
     assert "cron-seconds-first" in text
@@ -205,21 +212,23 @@ PAST = "past-dates-refused"
 DIFFERENT = """
 from scheduler0.types import JobRequestBody
 
-def test_past(scheduler0_mock):
-    # The documents let a job begin in the past; the real server refuses it.
+def test_start(scheduler0_mock):
+    # The real server first runs a job at its start, even if that time does not match the spec.
     body = JobRequestBody(
-        project_id=123, executor_id=456, timezone="UTC", spec="0 0 9 * * *", start_date="2020-01-01T09:00:00Z",
+        project_id=123, executor_id=456, timezone="UTC", spec="0 0 9 * * *", start_date="2026-01-01T08:00:00Z",
         created_by="me")
     scheduler0_mock.client().create_job(body)
 """
 
 
-def test_strict_fails_what_the_real_server_would_not_do(fails, passes):
-    passes(DIFFERENT)
-    text = fails(DIFFERENT, "--scheduler0-mock-strict")
+def test_strict_fails_what_the_real_server_would_not_do(documented, mistakes, fails, passes):
+    """The documents let a job begin in the past; the real server refuses it."""
+    past = DIFFERENT.replace("2026-01-01T08", "2020-01-01T09")
+    passes(past)
+    text = fails(past, "--scheduler0-mock-strict")
     assert f"\n{PAST}, first-run-at-start-date: the test passed, but --scheduler0-mock-strict is on" in text
     assert text.count(f"  {PAST}: ") == 1
-    marked = DIFFERENT.replace("def test", "import pytest\n@pytest.mark.scheduler0_mock(strict=False)\ndef test")
+    marked = past.replace("def test", "import pytest\n@pytest.mark.scheduler0_mock(strict=False)\ndef test")
     passes(marked, "--scheduler0-mock-strict")
 
 
@@ -245,6 +254,7 @@ def test_a_marker_sets_clock_seed_profile_and_faults(pytester, passes):
     passes("""
 import pytest
 
+@pytest.mark.scheduler0_mock(accept_difference="unused")
 @pytest.mark.scheduler0_mock(now="2026-03-29T00:30:00Z", profile="server", faults={"no-leader": {"times": 1}})
 def test_settings(scheduler0_mock):
     assert scheduler0_mock.now.isoformat() == "2026-03-29T00:30:00+00:00"
@@ -266,8 +276,8 @@ def test_seed(scheduler0_mock):
     [
         ("now=datetime.date(2026, 5, 1)", "now.day == 1"),
         ("now='2026-05-01 12:00'", "now.hour == 12"),
-        ("faults='no-leader'", "faults()[0].name == 'no-leader'"),
-        ("faults=['no-leader', 'slow']", "faults()[1].name == 'slow'"),
+        ("faults='no-leader', accept_difference='unused'", "faults()[0].name == 'no-leader'"),
+        ("faults=['no-leader', 'slow'], accept_difference='unused'", "faults()[1].name == 'slow'"),
         ("api_level=1.0", "settings()['apiLevel'] == '1.0'"),
     ],
 )
@@ -284,11 +294,12 @@ def test_a_reset_goes_back_to_how_the_test_began(passes):
     passes(DAILY + """
 import pytest
 
+@pytest.mark.scheduler0_mock(accept_difference="unused")
 @pytest.mark.scheduler0_mock(now="2026-05-01", profile="server", api_level="1.0", faults="no-leader")
 def test_reset(scheduler0_mock):
     begin = scheduler0_mock.clock(), scheduler0_mock.settings(), scheduler0_mock.state()
     scheduler0_mock.end_faults()
-    daily(scheduler0_mock.client())
+    daily(scheduler0_mock.client(), start="2026-05-01T09:00:00Z")
     scheduler0_mock.advance(days=1)
     scheduler0_mock.reset()
     assert (scheduler0_mock.clock(), scheduler0_mock.settings(), scheduler0_mock.state()) == begin
@@ -454,7 +465,8 @@ async def test_loop(scheduler0_mock):
     server = await asyncio.start_server(answer, "127.0.0.1", 0)
     address = "http://127.0.0.1:%d/hook" % server.sockets[0].getsockname()[1]
     client = scheduler0_mock.client()
-    client._put("/executors/456", {"webhookUrl": address, "modifiedBy": "me"})
+    executor = {"name": "app", "type": "webhook_url", "webhookUrl": address, "webhookMethod": "POST"}
+    client._put("/executors/456", {**executor, "modifiedBy": "me"})
     daily(client)
     done = await asyncio.to_thread(scheduler0_mock.advance, days=2)
     assert (done.succeeded, len(seen)) == (2, 2)

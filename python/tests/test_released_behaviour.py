@@ -8,7 +8,7 @@ import pytest
 from fastapi import BackgroundTasks, FastAPI
 from fastapi.testclient import TestClient
 
-DAILY = {"spec": "0 0 9 * * *"}
+DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 
 
 @pytest.mark.scheduler0_mock(sync_time=True)

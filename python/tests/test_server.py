@@ -26,11 +26,13 @@ def world(server, request):
     return server.world(request.node.name)
 
 
-def make_job(world, spec="0 9 * * *", data=None):
+def make_job(world, spec="0 0 9 * * *", data=None):
     from scheduler0.types import JobRequestBody
 
     client = world.client()
-    body = JobRequestBody(project_id=123, executor_id=456, timezone="UTC", spec=spec, data=data, created_by="me")
+    body = JobRequestBody(
+        project_id=123, executor_id=456, timezone="UTC", spec=spec, start_date="2026-01-01T09:00:00Z", data=data,
+        created_by="me")
     client.get_async_task(client.create_job(body)["data"])
     return client.get_job("1")
 
@@ -70,7 +72,6 @@ def test_time(world):
 
 
 def test_record(world):
-    world.settings(profile="documented")
     job = make_job(world, data='{"what": "tea"}')
     world.advance(days=3)
     assert [request.status for request in world.requests(path="/jobs", method="POST")] == [202]

@@ -5,7 +5,7 @@ import pytest
 EXECUTOR = {"name": "n", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:1", "modifiedBy": "me"}
 
 
-def test_an_executor_that_is_read_again_after_put_is_no_difference(no_options, fails):
+def test_an_executor_that_is_read_again_after_put_is_no_difference(fails):
     text = fails(f"""
 import pytest
 
@@ -30,13 +30,14 @@ def test_analytics_without_rows_are_no_difference(scheduler0_mock):
     assert scheduler0_mock.differences() == []
 
 
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_a_scheduled_prompt_gets_advice_about_prompts(scheduler0_mock):
     scheduler0_mock.client()._post("/ai/schedule", {"prompt": "Every day at 9am UTC, send tea", "createdBy": "me"})
     advice = {each.instead.partition(",")[0] for each in scheduler0_mock.differences()}
     assert advice == {"Use POST /ai/prompt"}
 
 
-@pytest.mark.scheduler0_mock(now="2026-06-10")
+@pytest.mark.scheduler0_mock(now="2026-06-10", accept_difference="cron-seconds-first")
 def test_a_weekly_spec_of_five_fields_is_explained_in_both_dialects(scheduler0_mock):
     scheduler0_mock.call("POST", "jobs", {"spec": "0 9 * * 1"})
     sentence = scheduler0_mock.differences()[0].sentence

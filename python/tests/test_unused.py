@@ -58,7 +58,7 @@ def test_missed(scheduler0_mock, number):
 
 
 @pytest.mark.parametrize("options", [[], ["-n2"], ["--scheduler0-mock-fail-on-hazards"]])
-def test_one_cause_is_one_entry_and_fails_nothing_with_strict_mode_off(pytester, options):
+def test_one_cause_is_one_entry_and_fails_nothing_with_strict_mode_off(mistakes, pytester, options):
     pytester.makepyfile(test_app=TESTS)
     result = pytester.runpytest_subprocess("-Werror", "-pno:asyncio", "--scheduler0-mock-report=json=r.json", *options)
     assert result.ret == 0 and json.loads((pytester.path / "r.json").read_text())["findings"] == []

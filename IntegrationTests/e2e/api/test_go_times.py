@@ -17,7 +17,7 @@ def report(world, time):
     world.advance(hours=2, minutes=30)
     row = {"jobId": 1, "uniqueId": "run-1", "state": 1, "lastExecutionTime": time}
     assert api(world, "POST", "/api/v1/local-executors/457/executions", [row]).ok
-    (logged,) = api(world, "GET", "/api/v1/executions?state=success").json()["data"]["executions"]
+    (logged,) = api(world, "GET", "/api/v1/executions?state=success&jobId=1").json()["data"]["executions"]
     return logged["lastExecutionDatetime"]
 
 
@@ -37,6 +37,11 @@ def test_a_time_is_read_as_go_reads_it(scheduler0_mock, written, read):
     assert report(world, written) == read
 
 
+def test_a_time_that_go_does_not_read_is_stored_as_year_1(scheduler0_mock):
+    assert report(scheduler0_mock, "2026-01-01 06:00:01,500") == "0001-01-01T00:00:00Z"
+
+
+@pytest.mark.scheduler0_mock(profile="documented")
 def test_a_time_that_go_does_not_read_keeps_its_warning(scheduler0_mock):
     report(scheduler0_mock, "2026-01-01 06:00:01,500")
     assert "report-times-need-offset" in [each.name for each in scheduler0_mock.differences()]

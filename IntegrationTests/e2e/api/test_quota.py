@@ -13,7 +13,8 @@ from scheduler0_mock import Server
 JOB = {"spec": "0 */5 * * * *", "startDate": "2026-01-01T00:05", "executorId": 456}
 PAUSED = {**JOB, "status": "inactive", "modifiedBy": "system"}
 OPTIONS = {"now": "2026-01-01", "deliveries": "simulated"}
-NOTICE = "The execution quota stopped 1 job of account 123 at 2026-01-04T11:20:00Z."
+#: Jobs stop after the attempt that finds the quota at 0, so a quota of 1,000 allows 1,001 runs.
+NOTICE = "The execution quota stopped 1 job of account 123 at 2026-01-04T11:25:00Z."
 
 
 @pytest.fixture
@@ -31,7 +32,7 @@ def test_the_cause_outlasts_the_renewal_and_lifting_restarts_only_stopped_jobs(c
     with Server(seed_file=seed, **OPTIONS) as server:
         world, url = server.world(), ["--url", server.url]
         advance = cli("advance", "7d", *url)
-        assert "1000 runs" in advance.stdout and NOTICE in advance.stderr
+        assert "1001 runs" in advance.stdout and NOTICE in advance.stderr
         assert "quota unlimited" in cli("run", 1, *url).stderr
         world.advance(days=40)
         assert reasons(world) == ["quota", "inactive"]
@@ -56,7 +57,7 @@ def test_exec_reports_an_exhausted_quota_and_the_option_lifts_it(cli, program, s
 def test_a_job_that_was_restarted_and_then_paused_stays_paused(seed):
     with Server(seed_file=seed, execution_quota=2, **OPTIONS) as server:
         world = server.world()
-        assert world.advance(days=1, minutes=1).fired == 2
+        assert world.advance(days=1, minutes=1).fired == 3
         for status in ("active", "inactive"):
             world.call("PUT", "jobs/1", {"status": status})
         world.call("PUT", "settings", {"executionQuota": 5})
@@ -77,7 +78,7 @@ def test_the_option_restarts_the_jobs_of_a_database(cli, seed, tmp_path, quota):
     options = {"seed_file": seed, "database": tmp_path / "db", **OPTIONS}
     with Server(**options) as server:
         server.world().call("PUT", "settings", {"executionQuota": 3})
-        assert server.world().advance(days=40).fired == 3
+        assert server.world().advance(days=40).fired == 4
     with Server(execution_quota=quota, **options) as server:
         assert server.world().advance(hours=1).fired == 12
         left = server.world().call("GET", "state")["accounts"][1]["executionCount"]
@@ -88,7 +89,8 @@ def test_the_option_restarts_the_jobs_of_a_database(cli, seed, tmp_path, quota):
 
 
 def test_a_database_from_before_the_cause_was_stored_still_opens(seed, tmp_path):
-    options = {"seed_file": seed, "database": tmp_path / "db", **OPTIONS}
+    """Its release followed the documentation."""
+    options = {"seed_file": seed, "database": tmp_path / "db", "profile": "documented", **OPTIONS}
     with Server(**options) as server:
         server.world().advance(days=7)
     with contextlib.closing(sqlite3.connect(tmp_path / "db")) as database:
@@ -97,16 +99,16 @@ def test_a_database_from_before_the_cause_was_stored_still_opens(seed, tmp_path)
         assert reasons(server.world()) == [None, "inactive"]
 
 
-@pytest.mark.parametrize("is_old", [False, True])
-def test_saved_state_keeps_the_cause(seed, is_old):
-    with Server(seed_file=seed, **OPTIONS) as server:
+@pytest.mark.parametrize("is_old, notice", [(False, NOTICE), (True, NOTICE.replace("11:25", "11:20"))])
+def test_saved_state_keeps_the_cause(seed, is_old, notice):
+    with Server(seed_file=seed, profile="documented" if is_old else None, **OPTIONS) as server:
         world = server.world()
         world.advance(days=7)
         state = world.call("GET", "state")
         if is_old:
             del state["quotaStops"]
         world.call("PUT", "state", state)
-        assert world.call("GET", "quota")["message"] == NOTICE
+        assert world.call("GET", "quota")["message"] == notice
     seed.write_text(json.dumps(state))
     with Server(seed_file=seed, execution_quota="unlimited") as server:
         assert reasons(server.world()) == [None, "inactive"]

@@ -27,6 +27,7 @@ def add_daily_jobs(world, url, count=1, method="POST", retries=0):
     executor = {"name": "hook", "type": "webhook_url", "webhookUrl": url, "webhookMethod": method, "createdBy": "me"}
     executor_id = call(world.url, "POST", "/api/v1/executors", executor)["data"]["id"]
     job = {"projectId": 123, "timezone": "UTC", "spec": "0 0 9 * * *", "executorId": executor_id, "retryMax": retries}
+    job |= {"startDate": "2026-01-01T09:00:00Z", "createdBy": "me"}
     call(world.url, "POST", "/api/v1/jobs", [job] * count)
 
 
@@ -38,6 +39,7 @@ def deliver_once(world, url):
     return succeeded, str(world.call("GET", f"deliveries/{delivery.id}"))
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_uvicorn_gets_every_retry_after_an_exception(world):
     app, calls = fastapi.FastAPI(), []
 
@@ -75,6 +77,7 @@ def test_webhooks_of_one_instant_are_concurrent(world):
 
 
 @pytest.mark.parametrize("method", ["POST", "PUT", "GET", "DELETE"])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_request_that_was_read_is_not_sent_again(world, method):
     def drop_the_second(request):
         if len(request.server.seen) == 2:
@@ -107,6 +110,7 @@ def test_urls_and_headers_are_those_of_gos_client(world):
 
 
 @pytest.mark.parametrize("response", [b"HTTP/1.1 200 OK\n\n", b"HTTP/1.1 200 OK\r\nContent-Length: 0\n\n"])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_bare_line_feeds_are_named(world, response):
     with receiver(lambda request: request.wfile.write(response)) as server:
         succeeded, log = deliver_once(world, server.url)
@@ -124,6 +128,7 @@ def test_bare_line_feeds_are_named(world, response):
     (b"200 OK\r\nX-Note: one\rtwo", "a bare carriage return"),
     (b" 200 OK", "one blank and three digits"),
 ])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_what_is_wrong_with_a_responses_head_is_named(world, head, reason):
     with receiver(lambda request: request.wfile.write(b"HTTP/1.1 " + head + b"\r\n\r\n")) as server:
         succeeded, log = deliver_once(world, server.url)
@@ -167,6 +172,7 @@ def test_tls_works_with_each_key_type(tmp_path, key, version):
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_old_tls_is_refused(tmp_path):
     pem = certificate(tmp_path / "server.pem", "localhost")
     context = tls_context(pem)
@@ -187,6 +193,7 @@ def test_old_tls_is_refused(tmp_path):
         (["*.app.localhost"], "app.localhost", False),
     ],
 )
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_only_a_matching_san_counts(tmp_path, names, host, matches):
     pem = certificate(tmp_path / "server.pem", *names)
     succeeded, log = deliver_over_tls(pem, tls_context(pem), host)

@@ -230,7 +230,7 @@ def test_the_failure_report_names_the_option(scheduler0_mock):
 
 
 @pytest.mark.parametrize("option", ["strict", "profile=server", "sweep"])
-def test_the_worker_of_the_manual(no_options, pytester, option):
+def test_the_worker_of_the_manual(pytester, option):
     worker, test = samples("python", "docs/local-executors.md")
     pytester.makepyfile(worker=worker, test_worker=test)
     assert pytester.runpytest_subprocess(f"--scheduler0-mock-{option}").ret == 0
@@ -262,10 +262,12 @@ def test_the_worker_of_the_manual_repeats_no_run_after_a_restart(scheduler0_mock
     for minutes in (90, 120):
         with running(SimpleNamespace(run=work)):
             assert counts(world.advance(minutes=minutes, wait_for_workers=True)) == (2, 2, 0)
+        world.advance(seconds=1)  # A restart takes time.
     assert len(commands) == 4
 
 
 @pytest.mark.parametrize(("method", "path"), [("POST", "device/code"), ("POST", "token"), ("GET", "authorize?state=a")])
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_the_login_of_the_official_client_gets_advice(scheduler0_mock, method, path):
     response = requests.request(method, f"{scheduler0_mock.url}/cli/{path}")
     assert (response.status_code, "SCHEDULER0_API_KEY" in response.json()["error"]) == (404, True)

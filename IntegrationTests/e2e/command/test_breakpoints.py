@@ -28,11 +28,13 @@ def paused(scheduler0_mock):
     with receiver(pause) as app:
         app.reached, app.resume = threading.Event(), threading.Event()
         scheduler0_mock.call("PUT", "forwarding", {"to": app.url, "path": "/due?token=hush-1234"})
-        scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "executorId": 456})
+        job = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00", "executorId": 456}
+        scheduler0_mock.call("POST", "jobs", job)
         yield app
         app.resume.set()
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_timeout_names_the_option(scheduler0_mock, paused):
     scheduler0_mock.call("PUT", "settings", {"webhookTimeout": "100ms"})
     assert scheduler0_mock.call("POST", "clock/advance", {"next": 1})["failed"] == 1
@@ -121,6 +123,7 @@ def paused_advance(server, program):
                 resume.set()
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_answered_webhooks_are_shown_beside_a_paused_one(program, cli):
     with Server(now=NOW, webhook_timeout="none") as server, paused_advance(server, program) as advance:
 
@@ -137,6 +140,7 @@ def test_answered_webhooks_are_shown_beside_a_paused_one(program, cli):
         assert cli("save", "bug.json", "--url", server.url).stderr == ""
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_clean_stop_keeps_the_outcomes_beside_a_paused_webhook(program, tmp_path):
     options = {"now": NOW, "webhook_timeout": "none", "database": tmp_path / "dev.db"}
     with Server(**options) as server, paused_advance(server, program):
@@ -149,6 +153,7 @@ def test_a_clean_stop_keeps_the_outcomes_beside_a_paused_webhook(program, tmp_pa
 
 
 @pytest.mark.parametrize("ending", ["DELETE clock/advance", "POST reset", "POST seed/reload"])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_an_advance_says_that_it_was_cut_short(program, ending):
     with Server(now=NOW, webhook_timeout="none") as server, paused_advance(server, program) as advance:
         server.world().call(*ending.split())

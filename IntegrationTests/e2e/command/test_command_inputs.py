@@ -173,7 +173,7 @@ def test_the_last_of_a_repeated_option_counts(cli, program):
 
 
 def test_harmless_options_without_effect_are_warnings(cli):
-    for line in ("exec --log-level info --log-level error -- true", "contract --list --fail-fast"):
+    for line in ("exec --log-level info --log-level error --min-operations 0 -- true", "contract --list --fail-fast"):
         result = cli(*line.split())
         assert result.returncode == 0
         assert "warning: --" in result.stderr
@@ -191,7 +191,7 @@ def test_kubernetes_service_links_are_ignored(cli):
     links = {"PORT": "tcp://127.0.0.1:80", "SERVICE_HOST": "127.0.0.1", "SERVICE_PORT": "80", "SERVICE_PORT_HTTP": "80"}
     links.update({f"PORT_80_TCP{suffix}": "x" for suffix in ("", "_PROTO", "_PORT", "_ADDR")})
     variables = {f"SCHEDULER0_MOCK_{service}{name}": links[name] for name in links for service in ("", "STAGING_")}
-    assert cli("exec", "--", "true", env={**os.environ, **variables}).returncode == 0
+    assert cli("exec", "--min-operations", 0, "--", "true", env={**os.environ, **variables}).returncode == 0
 
 
 @pytest.mark.parametrize(("given", "actor"), [({}, "scheduler0-mock"), ({"SCHEDULER0_ACTOR": "ci"}, "ci")])

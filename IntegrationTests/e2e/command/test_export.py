@@ -120,6 +120,7 @@ ODD_JOBS = [
 
 
 @pytest.mark.parametrize("profile", ["documented", "server"])
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_any_stored_job_loads_and_can_be_paused_and_saved(profile, cli, tmp_path):
     usual = {"spec": "0 0 9 * * *", "executorId": 7}
     rows = [job(number, **usual | fields) for number, fields in enumerate(ODD_JOBS, 1)]
@@ -145,3 +146,11 @@ def test_any_stored_job_loads_and_can_be_paused_and_saved(profile, cli, tmp_path
         assert world.state() == state
         assert cli("save", "bug.json", "--url", server.url).stderr == ""
     assert "the job is loaded, and runs in UTC" in server.log
+
+
+def test_a_guess_about_a_path_does_not_spread_to_a_named_field():
+    order = "5f8d0d55b54764421b7156c3"
+    rows = [job(1, data=json.dumps({"orderId": order, "url": f"https://shop.example/hooks/{order}"}))]
+    result = export(lambda request: envelope(200, page("jobs", rows, request)))
+    data = json.loads(json.loads(result.stdout)["jobs"][0]["data"])
+    assert data["orderId"] == order and order not in data["url"]

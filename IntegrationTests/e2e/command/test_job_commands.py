@@ -61,7 +61,8 @@ def test_filters_combine(scheduler0_mock, command):
 
     load(scheduler0_mock, [{**JOB, "data": json.dumps({"to": "Zoë"})}, FAILING, {**FAILING, "retryMax": 1}, JOB])
     assert command("pause", 4) == "Job 4 is inactive.\n"
-    command("advance", "--next")
+    for _ in range(2):  # The second call ends the first attempt of job 3.
+        command("advance", "--next")
     assert [found("--outcome", outcome) for outcome in ("success", "failed", "never")] == [[1], [2, 3], [4]]
     assert [found("--status", status) for status in ("active", "inactive", "retrying")] == [[1, 2, 3], [4], [3]]
     assert found("--search", "york zoë") == [1]
@@ -143,6 +144,7 @@ def test_forwarding_is_shown_and_resend_follows_it(cli):
         assert (len(old.seen), len(new.seen)) == (2, 1)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_an_advance_lists_the_jobs_that_were_deleted_during_it(scheduler0_mock, command):
     def delete_and_fail(handler):
         job = json.loads(handler.body)["job"]["id"]

@@ -13,6 +13,7 @@ from support.receivers import receiver
 import requests
 from scheduler0 import NewClient
 from scheduler0.types import PromptJobRequest
+from support.calls import JOB, api
 from support.checkout import ROOT
 from support.login import LOGIN
 from support.terminal import on_terminal
@@ -49,13 +50,16 @@ def add_jobs(world, url="https://app.invalid/hooks/remind?v=2", count=1, **field
         "name": "app", "type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST", "createdBy": "me",
         "webhookSecret": "hush-1"})
     job = {"projectId": 123, "executorId": executor["id"], "timezone": "UTC", "createdBy": "me", "spec": "0 30 9 * * *"}
+    job["startDate"] = f"{world.now + timedelta(hours=14, minutes=30):%F}T09:30:00Z"  # This is the spec's next time.
     for start in range(0, count, 50):
-        create(world, "jobs", [
+        task = create(world, "jobs", [
             {**job, "data": json.dumps({"user": "ada@example.com", "n": n}), **fields}
             for n in range(start, min(count, start + 50))])
+        while requests.get(f"{world.url}/api/v1/async-tasks/{task}", headers=LOGIN).json()["data"]["state"] < 2:
+            pass
 
 
-def test_the_guides_commands_work(no_options, scheduler0_mock, app, tmp_path):
+def test_the_guides_commands_work(scheduler0_mock, app, tmp_path):
     add_jobs(scheduler0_mock)
     export, serve, commands, _ = blocks("sh")
     shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "KEY": "api-key", "SECRET": "api-secret"}}
@@ -80,8 +84,8 @@ def test_the_guides_commands_work(no_options, scheduler0_mock, app, tmp_path):
 
 
 def test_the_guides_webhook_is_the_one_sent(app):
-    with Server(now="2026-01-01", forward_to=app.url, profile="realistic") as server:
-        add_jobs(server.world(), startDate="2026-01-01T09:30:00Z")
+    with Server(now="2026-01-01", forward_to=app.url) as server:
+        add_jobs(server.world())
         server.world().advance(days=1)
     path, headers, body, _ = app.calls[0]
     head, shown = blocks("http", "webhooks.md")[0].split("\n\n")
@@ -106,7 +110,7 @@ def test_exec_forwards_webhooks(cli, program, app, tmp_path):
 def test_an_export_keeps_times_but_no_secret_or_address(scheduler0_mock, cli, app, tmp_path, profile):
     source = scheduler0_mock
     add_jobs(source, app.url.replace("//", "//me:hush-2@") + "/a%20b?api_key=hush-3&x=1", 120, spec="0 30 9 * *")
-    add_jobs(source, app.url, spec="@every 7h")
+    add_jobs(source, app.url, spec="@every 7h", startDate=None)
     source.advance(hours=8)
     source.fault("status", status=429, retry_after=1, after=1, times=1)
     before = source.requests()[-1].id
@@ -131,6 +135,7 @@ def test_a_failed_export_prints_no_seed(scheduler0_mock, cli):
     assert "returned 500" in result.stderr
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_failures_are_named(scheduler0_mock, cli, app):
     add_jobs(scheduler0_mock, app.url, 2)
     app.status = 500
@@ -169,6 +174,7 @@ def test_commands_take_world_token_and_json_options_and_explain_errors(cli):
     assert result.returncode == 2 and "scheduler0-mock serve" in result.stderr
 
 
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_tail_prints_events_as_they_happen(scheduler0_mock, program, app):
     command = [program, "tail", "--url", scheduler0_mock.url]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as tail:
@@ -197,14 +203,23 @@ def test_a_restart_names_a_frozen_clock_and_faults(program, tmp_path):
     assert "frozen at 2040-01-01" in log and "active faults: slow" in log
 
 
-@pytest.mark.parametrize("hours", [1, -1])
 @pytest.mark.scheduler0_mock(now="2090-01-01")
-def test_a_date_from_the_wall_clock_is_explained(scheduler0_mock, hours):
-    date = datetime.now(timezone.utc) + timedelta(hours=hours)
-    add_jobs(scheduler0_mock, scheduler0_mock.sink("a").url, spec="", startDate=date.isoformat())
+def test_a_date_from_the_wall_clock_is_explained(scheduler0_mock):
+    date = datetime.now(timezone.utc) + timedelta(hours=1)
+    create(scheduler0_mock, "jobs", [{**JOB, "spec": "", "startDate": date.isoformat()}])
     (found,) = [row for row in scheduler0_mock.differences() if row.name == "past-dates-refused"]
-    assert ("two clocks differ" in found.sentence) == ("X-Mock-Now" in found.instead) == (hours > 0)
-    assert hours < 0 or f"(startDate is {date:%Y-%m-%d}" in found.sentence
+    assert "two clocks differ" in found.sentence and "X-Mock-Now" in found.instead
+    assert f"(startDate is {date:%Y-%m-%d}" in found.sentence
+
+
+@pytest.mark.scheduler0_mock(now="2090-01-01")
+def test_a_date_that_is_past_on_both_clocks_is_refused(scheduler0_mock):
+    date = datetime.now(timezone.utc) - timedelta(hours=1)
+    response = api(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "", "startDate": date.isoformat()}])
+    assert (response.status_code, response.headers["X-Mock-Quirks"]) == (400, "past-dates-refused")
+    text = scheduler0_mock.call("GET", "test/summary")["text"]
+    assert "Send a startDate and endDate in the future" in text
+    assert "two clocks differ" not in text and "X-Mock-Now" not in text
 
 
 @pytest.mark.scheduler0_mock(sync_time=True)
@@ -225,6 +240,7 @@ def test_sync_time_ends_with_its_test_under_exec_and_xdist(cli, tmp_path):
     assert "2 passed" in result.stdout, result.stdout
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_the_login_of_forward_to_is_sent_and_never_shown(app):
     with Server(now="2026-01-01", forward_to=app.url.replace("//", "//Me:Hush%40It@")) as server:
         world, app.status = server.world(), 500
@@ -254,11 +270,12 @@ def test_one_exec_restores_the_backup_of_an_earlier_one(cli, tmp_path):
 
 
 def test_a_terminal_shows_a_jobs_runs_in_its_own_zone(scheduler0_mock, program, cli):
-    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "timezone": "Europe/Berlin"})
+    job = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00+01:00", "timezone": "Europe/Berlin"}
+    scheduler0_mock.call("POST", "jobs", job)
     scheduler0_mock.advance(days=1)
     command = ["jobs", "1", "--url", scheduler0_mock.url]
     times = re.findall(r"Jan 2026 (\S+ \S+)", "\n".join(on_terminal([program, *command], 120)))
-    assert times == ["09:00:00 Europe/Berlin"] * 5
+    assert times == ["09:00:00 Europe/Berlin"] * 6
     assert "2026-01-02T08:00:00Z" in cli(*command).stdout
 
 

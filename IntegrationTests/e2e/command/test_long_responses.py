@@ -9,6 +9,8 @@ from support.calls import executor
 from support.receivers import receiver
 from support.terminal import on_terminal
 
+pytestmark = pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
+
 DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 PAGE = (
     "<!DOCTYPE html>\n<html><head><title>KeyError\n at /due</title><style>" + "td { top: 0 }\n" * 99

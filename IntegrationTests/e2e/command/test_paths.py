@@ -65,7 +65,7 @@ def test_calibrate_keeps_a_checked_profile_that_it_cannot_probe(cli, tmp_path):
 def test_a_tilde_is_the_home_folder(cli, scheduler0_mock, tmp_path):
     for command in [
         "contract --har ~/a.har ~/b.har --baseline=~/out/known --write-baseline",
-        "exec --seed-file=~/default.json --save=~/out/saved --report json=~/out/report -- true",
+        "exec --seed-file=~/default.json --save=~/out/saved --report json=~/out/report --min-operations 0 -- true",
         "report ~/out/report --report json=~/out/report",
         f"save ~/out/bug --url {scheduler0_mock.url}",
         "replay ~/out/bug",
@@ -82,7 +82,8 @@ def test_an_invalid_address_gets_an_example(cli, command):
 
 def test_a_report_to_dev_stdout_keeps_a_redirected_log(cli, tmp_path):
     with (tmp_path / "log").open("w") as log:
-        cli("exec", "--report", "text=/dev/stdout", "--", "echo", "child", stdout=log, capture_output=False)
+        options = ["--report", "text=/dev/stdout", "--min-operations", 0]
+        cli("exec", *options, "--", "echo", "child", stdout=log, capture_output=False)
     assert (tmp_path / "log").read_text().startswith("child\n") and "GREEN" in (tmp_path / "log").read_text()
 
 

@@ -28,6 +28,7 @@ def receiver():
         yield server.url
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_run_jobs_and_advance_escape_users_text(scheduler0_mock, receiver, cli):
     job = {**JOB, "executorId": executor(scheduler0_mock, receiver), "data": TEXT}
     api(scheduler0_mock, "POST", "/api/v1/jobs", [job])
@@ -44,6 +45,7 @@ def test_seed_errors_escape_users_text(cli, tmp_path, seed):
     assert_is_text(printed(cli, "exec", "--seed-file", "seed.json", "--", "true"))
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_replay_reports_and_the_log_escape_users_text(cli, tmp_path):
     with Server(log_level="debug") as server:
         world = server.world()

@@ -30,6 +30,7 @@ def add_job(world, app):
 
 
 @pytest.mark.parametrize("status, request_words", [(302, "GET without the body"), (307, "POST")])
+@pytest.mark.scheduler0_mock(accept_difference="missing-handler")
 def test_each_command_names_a_redirect(scheduler0_mock, cli, status, request_words):
     def respond(request):
         request.reply(status if request.path == "/due" else 200, headers={"Location": "/login?token=hush-hush-hush"})
@@ -61,6 +62,7 @@ def test_a_secret_of_the_response_is_masked_in_the_redirect(scheduler0_mock):
 
 
 @pytest.mark.parametrize("location", ["/login?state={}", "/login/{}"])
+@pytest.mark.scheduler0_mock(accept_difference=["missing-handler", "webhook-failed"])
 def test_the_log_folds_failures_whose_redirects_differ(location):
     with redirecting(location, then=403) as app, Server(now="2026-01-01") as server:
         add_job(server.world(), app)
@@ -69,6 +71,7 @@ def test_the_log_folds_failures_whose_redirects_differ(location):
     assert f"redirected with 302 to {app.url}/login" in first and "(10 times so far)" in tenth
 
 
+@pytest.mark.scheduler0_mock(accept_difference="missing-handler")
 def test_advance_names_once_the_redirects_that_differ_in_the_query(scheduler0_mock, cli):
     with redirecting("/login?state={}") as app:
         add_job(scheduler0_mock, app)
@@ -80,7 +83,8 @@ def test_advance_names_once_the_redirects_that_differ_in_the_query(scheduler0_mo
 def recording(scheduler0_mock, cli, tmp_path):
     with redirecting("/due/") as app:
         add_job(scheduler0_mock, app)
-        RawWorld(scheduler0_mock.url).api("PUT", "jobs/1", {"data": '{"redirect": "here"}', "modifiedBy": "me"})
+        change = {**DAILY, "projectId": 123, "data": '{"redirect": "here"}', "modifiedBy": "me"}
+        RawWorld(scheduler0_mock.url).api("PUT", "jobs/1", change)
         for command in ("advance 1d", "save bug.json", "resend 1", "save bug.json"):
             result = cli(*command.split(), "--url", scheduler0_mock.url)
             assert result.returncode == 0, result.stderr

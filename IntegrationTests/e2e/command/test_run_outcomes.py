@@ -26,7 +26,8 @@ def test_a_run_by_hand_is_no_retry_of_the_one_before(scheduler0_mock, profile, r
 
 def test_a_real_retry_is_shown_as_one(scheduler0_mock, cli):
     scheduler0_mock.call("POST", "jobs", {**DAILY, "retryMax": 2})
-    scheduler0_mock.sink("quickstart").answer(500, 200)
+    # The execution log has one row for the three calls of the first attempt, as on the real server.
+    scheduler0_mock.sink("quickstart").answer(500, 500, 500, 200)
     scheduler0_mock.advance(days=1)
     assert "success after a retry" in cli("jobs", "--url", scheduler0_mock.url).stdout
 
@@ -48,6 +49,7 @@ def test_an_advance_past_a_workers_lease_names_the_option_that_waits(scheduler0_
     assert "--wait-for-workers" in cli("advance", "1d", "--url", scheduler0_mock.url).stdout
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_the_lines_of_a_response_and_of_data_are_indented(scheduler0_mock, cli):
     with receiver(lambda request: request.reply(500, b"Traceback:\r\n  no tea\x1b[2J\rx\n::error::forged\n")) as app:
         job = {**DAILY, "executorId": executor(scheduler0_mock, app.url), "data": "a\nb"}

@@ -7,7 +7,7 @@ import pytest
 from support.calls import JOB, api, executor
 from support.receivers import receiver
 
-pytestmark = pytest.mark.scheduler0_mock(accept_difference="unused")
+pytestmark = pytest.mark.scheduler0_mock(accept_difference=["unused", "webhook-failed"])
 
 
 @pytest.fixture
@@ -35,21 +35,24 @@ def run(cli, scheduler0_mock):
 
 
 def create(world, *retries, **fields):
-    jobs = [{**JOB, "spec": f"0 0 {hour} * * *", "retryMax": each, **fields} for hour, each in enumerate(retries, 1)]
+    jobs = [
+        {**JOB, "spec": f"0 0 {hour} * * *", "startDate": f"2026-01-01T0{hour}:00:00Z", "retryMax": each, **fields}
+        for hour, each in enumerate(retries, 1)
+    ]
     api(world, "POST", "/api/v1/jobs", jobs).raise_for_status()
 
 
 def test_each_failed_run_is_sent_once_until_it_succeeds(scheduler0_mock, app, run, cli):
     create(scheduler0_mock, 0, 2, 0, 0)
-    app.broken = [1, 2, 2, 2, 3]
+    app.broken = [1, *[2] * 9, 3]  # Job 2 has three attempts of three calls.
     assert "resend --failed" in run("advance 12h").stderr
     app.jobs, app.broken = [], [2]
     first = run("resend --failed")
     assert (first.returncode, app.jobs) == (1, [1, 2, 3])
     assert first.stdout.splitlines() == [
-        "Webhook 1 of job 1, sent again as 7, succeeded",
-        "Webhook 4 of job 2, sent again as 8, failed: answered 500",
-        "Webhook 5 of job 3, sent again as 9, succeeded",
+        "Webhook 1 of job 1, sent again as 13, succeeded",
+        "Webhook 10 of job 2, sent again as 14, failed: answered 500",
+        "Webhook 11 of job 3, sent again as 15, succeeded",
     ]
     second = run("resend --failed --json")
     assert (second.returncode, [each["jobIds"] for each in json.loads(second.stdout)["webhooks"]]) == (0, [[2]])
@@ -81,7 +84,7 @@ def test_these_failures_are_not_sent(scheduler0_mock, app, run, retries, fault, 
 
 def test_a_manual_run_is_a_run_of_its_own_and_a_shared_webhook_is_sent_once(scheduler0_mock, app, run):
     shared = executor(scheduler0_mock, app.url, payloadAggregation=True)
-    create(scheduler0_mock, 0, 0, executorId=shared, spec="0 0 1 * * *")
+    create(scheduler0_mock, 0, 0, executorId=shared, spec="0 0 1 * * *", startDate="2026-01-01T01:00:00Z")
     app.broken = [1, 2]
     for line in ("advance 1h", "run 1", "run 2"):
         run(line)

@@ -18,7 +18,7 @@ from support.receivers import receiver
 import scheduler0_mock
 from scheduler0_mock import Server
 
-pytestmark = [pytest.mark.any_pytest, pytest.mark.usefixtures("no_options")]
+pytestmark = pytest.mark.any_pytest
 START = datetime(2026, 1, 1, tzinfo=timezone.utc)
 DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 APPLICATIONS = ROOT / "IntegrationTests/e2e/support/applications"

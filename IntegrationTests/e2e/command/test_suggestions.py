@@ -11,7 +11,7 @@ from support.terminal import on_terminal
 
 from scheduler0_mock import Server
 
-pytestmark = [pytest.mark.any_pytest, pytest.mark.usefixtures("no_options")]
+pytestmark = pytest.mark.any_pytest
 NOW = "2026-01-01T00:00:00Z"
 DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 

@@ -103,5 +103,6 @@ def test_tail_filters_and_continues_after_a_restart(program):
             assert job_ids(process.stdout.readline() for _ in range(3)) == [1, 2, 3]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unused")
 def test_a_timed_fault_on_a_frozen_clock_is_explained(scheduler0_mock, cli):
     assert "advance 15s" in cli("faults", "on", "leader-change", "--url", scheduler0_mock.url).stderr

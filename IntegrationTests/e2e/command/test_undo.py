@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import requests
-from support.calls import JOB, api, executor, fill
+from support.calls import JOB, api, fill
 from support.checkout import ROOT
 from support.login import LOGIN
 from support.receivers import receiver
@@ -19,6 +19,7 @@ from scheduler0_mock import Server
 
 NOW = "2026-01-01T00:00:00Z"
 JOBS = [{**JOB, "data": "tea"}, {"executorId": 456, "startDate": "+2h", "data": "once"}]
+FOLLOW_UP = {**JOB, "spec": "@yearly", "startDate": "2026-01-03T00:00:00Z"}
 
 
 @pytest.fixture
@@ -58,14 +59,16 @@ def plans(world):
     return world.call("GET", "clock")["mode"], [(job.next, job.status, job.last) for job in world.jobs()]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_the_guides_transcript(cli, app):
     page = (ROOT / "docs/local-development.md").read_text().replace("http://localhost:3000", app.url)
     steps = re.findall(r"^\$ scheduler0-mock (.*)\n((?:[^$`].*\n)*)", page, re.MULTILINE)
     assert len(steps) >= 3
     app.status, app.reason = 500, b"no such user"
     with Server(now=NOW, forward_to=app.url, forward_path="/hooks/due") as server:
-        server.world().call("POST", "jobs", {"spec": "0 0 9 * * *", "data": "daily report"})
-        app.work = lambda: api(server.world(), "POST", "/api/v1/jobs", [{**JOB, "spec": "@yearly"}])
+        job = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00", "data": "daily report"}
+        server.world().call("POST", "jobs", job)
+        app.work = lambda: api(server.world(), "POST", "/api/v1/jobs", [FOLLOW_UP])
         for line, expected in steps:
             command, _, comment = line.partition("#")
             if "fixed" in comment:
@@ -128,7 +131,7 @@ def test_a_frozen_world_goes_back_one_move_or_to_its_first(start):
 def test_a_new_job_is_lost_only_by_force(start):
     _, world, run = start(now=NOW)
     run("advance 1d")
-    api(world, "POST", "/api/v1/jobs", [JOB])
+    api(world, "POST", "/api/v1/jobs", [FOLLOW_UP])
     before = world.state()
     refusal = run("undo", 2)
     assert "POST /api/v1/jobs" in refusal and "add --force" in refusal
@@ -144,7 +147,7 @@ def test_a_new_job_is_lost_only_by_force(start):
 @pytest.mark.parametrize("headers, code", [({}, 0), ({"X-Mock-Viewer": "web UI"}, 2)])
 def test_only_the_applications_writes_belong_to_the_advance_also_in_a_replay(start, app, cli, headers, code):
     _, world, run = start(now=NOW)
-    app.work = lambda: api(world, "POST", "/api/v1/jobs", [{**JOB, "spec": "@yearly"}], {**LOGIN, **headers})
+    app.work = lambda: api(world, "POST", "/api/v1/jobs", [FOLLOW_UP], {**LOGIN, **headers})
     run("advance 1d")
     assert "POST /api/v1/jobs (2 times)" in run("undo", code)
     for line in ("undo --force" if code else "redo", "save bug.json"):
@@ -184,8 +187,9 @@ def test_undoing_a_reset_brings_back_the_logs(start, app):
     _, world, run = start(now=NOW)
     app.status = 500
     api(world, "GET", "/api/v1/jobs")
-    world.call("POST", "jobs", {"executorId": executor(world, app.url), "startDate": "2026-01-01T01:00"})
-    api(world, "DELETE", "/api/v1/executors/457", {"deletedBy": "me"})
+    # No worker pulls this job, so its run fails without a webhook.
+    api(world, "POST", "/api/v1/local-executors", {"name": "laptop", "command": "true", "createdBy": "me"})
+    world.call("POST", "jobs", {"executorId": 457, "startDate": "2026-01-01T01:00"})
     run("advance 1d")
     before = logs(world)
     assert all(before.values()), before
@@ -323,7 +327,7 @@ def test_a_run_that_fails_after_a_restore_is_resent(start, app):
 def test_failed_runs_outlast_their_error_pages(start, app):
     _, world, run = start(now=NOW)
     app.respond = lambda request: request.reply(500, body=b"x" * 72_000)
-    world.call("PUT", "jobs/1", {"spec": "0 * * * * *"})
+    world.call("POST", "jobs", {"spec": "0 * * * * *", "startDate": "2026-01-01T00:01"})
     run("advance 560m")
     assert world.call("GET", "deliveries?limit=1")["evicted"]
     failed = len(app.seen)

@@ -4,6 +4,7 @@ import json
 import random
 import re
 
+import pytest
 import requests
 from support.calls import JOB, api
 from support.checkout import ROOT
@@ -76,6 +77,7 @@ def example(document, operation):
     return content.get("example", examples[0] if examples else {"deletedBy": "me"})
 
 
+@pytest.mark.scheduler0_mock(strict=False)
 def test_each_write_needs_force_unless_it_is_exempt(tmp_path):
     choose, wrong = random.Random(1), []
     with Server(backup_dir=tmp_path, api_level="1.2", now="2026-01-01", webhook_hosts="localhost") as server:

@@ -20,7 +20,10 @@ def names():
 
 @contextmanager
 def cluster(quirks, **options):
-    with mock(no_admin=True, quirk=list(quirks), **options) as url, gateway(lambda request: request.send(url)) as front:
+    with (
+        mock(profile="documented", no_admin=True, quirk=list(quirks), **options) as url,
+        gateway(lambda request: request.send(url)) as front,
+    ):
         yield front
 
 
@@ -92,7 +95,10 @@ def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
 
 
 def test_an_older_server_is_calibrated_where_it_has_routes(file):
-    with mock(no_admin=True, quirk="cron-seconds-first") as url, gateway(older_server(url)) as front:
+    with (
+        mock(profile="documented", no_admin=True, quirk="cron-seconds-first") as url,
+        gateway(older_server(url)) as front,
+    ):
         profile, printed = calibrate(front.url, file, *OPERATOR)
     assert [name for name, is_present in profile["quirks"].items() if is_present] == ["cron-seconds-first"]
     assert re.search(r"^hourly-analytics +undecided +needs a route", printed, re.MULTILINE)
@@ -147,7 +153,7 @@ def test_a_run_that_fails_keeps_the_old_file(file):
 
 def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
     options = ["--only", "job-rules", "--profile", "server", "--report", "json=-"]
-    with mock(no_admin=True, quirk="executor-required") as url:
+    with mock(profile="documented", no_admin=True, quirk="executor-required") as url:
 
         def respond(request):
             # Fails the same check as retry-max-three, which would reject 4 retries too.
@@ -205,7 +211,7 @@ def test_an_invalid_profile_file_is_explained_without_the_control_api(file):
 @pytest.fixture(scope="module")
 def calibrated(tmp_path_factory):
     file = tmp_path_factory.mktemp("calibrated") / "profile.json"
-    with mock(no_admin=True) as url:
+    with mock(profile="documented", no_admin=True) as url:
         calibrate(url, file, *TEST_KEY)
     return file.read_text()
 

@@ -45,7 +45,7 @@ def test_a_leak_is_one_finding_and_comes_first(tmp_path):
 
 
 def test_the_curl_line_asks_for_the_kind_of_key_that_showed_the_fault():
-    with mock() as url:
+    with mock(profile="documented") as url:
 
         def respond(request):
             response = request.send(url)
@@ -67,13 +67,13 @@ def test_the_curl_line_asks_for_the_kind_of_key_that_showed_the_fault():
 
 
 def test_a_negative_limit_needs_may_harm():
-    with mock(no_admin=True) as url, gateway(lambda request: request.send(url)) as front:
+    with mock(profile="documented", no_admin=True) as url, gateway(lambda request: request.send(url)) as front:
         for options, count in (([], 0), (["--may-harm"], 4)):
             assert contract(front.url, "paging", *options).returncode == 0
             assert sum("limit=-" in request.target for request in front.requests) == count
 
 
-def test_exec_warns_of_an_applications_requests_and_not_of_the_suites(cli, program):
+def test_exec_warns_of_an_applications_requests_and_not_of_the_suites(cli, program, documented):
     suite = f"{program} contract --except quotas,backups --webhook-listen 127.0.0.1:0"
     application = 'curl -s "$SCHEDULER0_BASE_URL/api/v1/executions" -H "X-API-Key: api-key" '
     application += '-H "X-Secret-Key: api-secret" -H "X-Account-ID: 123"'
@@ -85,7 +85,7 @@ def test_exec_warns_of_an_applications_requests_and_not_of_the_suites(cli, progr
 
 def test_a_missing_allow_header_is_one_whole_sentence():
     with mock(profile="server") as url:
-        (finding,) = findings(url, "routing")
+        (finding,) = findings(url, "routing", "--profile", "documented")
     assert finding["sentence"] == "PATCH /projects is not allowed: expected GET in Allow, found no Allow header"
     assert finding["count"] == 4
 
@@ -100,7 +100,7 @@ def test_calibrate_quotes_a_failure_that_comes_with_status_200():
 @pytest.mark.parametrize("blocks", [False, True])
 def test_a_task_may_take_longer_than_the_timeout(blocks):
     ends = []
-    with mock() as url:
+    with mock(profile="documented") as url:
 
         def respond(request):
             response = request.send(url)
@@ -131,17 +131,17 @@ def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "release, was_split",
-    [("48bf352", True), ("d06d1c1", False)]
+    "release",
+    ["48bf352", "d06d1c1"]
     + [
-        pytest.param(each, False, marks=pytest.mark.slow)
+        pytest.param(each, marks=pytest.mark.slow)
         for each in (
             "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "48a156d", "f026547", "236a09d", "cceba55",
             "8b4dae3", "3c58861", "c9c277f",
         )
     ],
 )
-def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path, release, was_split):
+def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tmp_path, release):
     baseline = ["--baseline", ROOT / f"Fixtures/releases/{release}/contract-baseline.json"]
     # Before 0.6.0, the profile did not have these deviations.
     later = [
@@ -153,7 +153,6 @@ def test_a_baseline_of_an_earlier_release_accepts_its_server_and_no_new_fault(tm
     with mock(profile="server", no_quirk=absent, backup_dir=tmp_path) as url:
         result = run("contract", "--base-url", url, *OPERATOR, "--except", "runs,quotas", *baseline)
         assert result.returncode == 0, result.stdout
-        assert ("write it again with --write-baseline" in result.stdout) == was_split
 
         def respond(request):
             is_hit = request.method == "DELETE" and request.path.startswith("/jobs/")
@@ -168,6 +167,6 @@ def test_the_fields_of_an_update_come_from_the_document(tmp_path):
     del document["webhooks"]
     document["components"]["schemas"]["ProjectUpdate"]["properties"]["name"] = {"type": "string"}
     (tmp_path / "own.json").write_text(json.dumps(document))
-    with mock() as url:
+    with mock(profile="documented") as url:
         (finding,) = findings(url, "projects", "--openapi", tmp_path / "own.json")
     assert finding["check"] == "projects: updateProject stores name"

@@ -17,7 +17,10 @@ LEAK = "another account|only another one|rows of account|other's"
 def contract(change, only, *options):
     """`change` gets each request, the mock's URL and a memory. It returns a response, or None for the mock's."""
     memory = {}
-    with mock(no_admin=True) as url, gateway(lambda each: change(each, url, memory) or each.send(url)) as front:
+    with (
+        mock(profile="documented", no_admin=True) as url,
+        gateway(lambda each: change(each, url, memory) or each.send(url)) as front,
+    ):
         return run("contract", "--base-url", front.url, *OPERATOR, "--only", only, *options)
 
 

@@ -23,7 +23,7 @@ def cluster(tmp_path):
         "jobs": [{"id": n, "executorId": 1, "spec": "@daily", "startDate": "+2d"} for n in (1, UNKNOWN)],
     }
     (tmp_path / "seed.json").write_text(json.dumps(seed))
-    with mock(no_admin=True, seed_file=tmp_path / "seed.json") as url:
+    with mock(profile="documented", no_admin=True, seed_file=tmp_path / "seed.json") as url:
         yield url
 
 

@@ -12,7 +12,7 @@ DESTRUCTIVE = re.compile(r"rotate-secret|^/cluster/(?!list-nodes)")
 
 @pytest.fixture
 def cluster():
-    with mock(no_admin=True) as url:
+    with mock(profile="documented", no_admin=True) as url:
         yield url
 
 

@@ -18,7 +18,7 @@ LISTS = ("/credentials", "/projects", "/executors", "/jobs")
 
 @pytest.fixture
 def cluster():
-    with mock(no_admin=True) as url:
+    with mock(profile="documented", no_admin=True) as url:
         yield url
 
 
@@ -171,7 +171,7 @@ def test_a_second_run_ends_before_it_disturbs_the_first(check, login, command, i
     else:
         seed["credentials"][0].update(accountId=123, scopes=["read", "write", "execute"])
     (tmp_path / "seed.json").write_text(json.dumps(seed))
-    with mock(no_admin=True, seed_file=tmp_path / "seed.json") as url:
+    with mock(profile="documented", no_admin=True, seed_file=tmp_path / "seed.json") as url:
         first = check(respond, "--only", "freshness,projects", login=login)
     result, requests = second
     assert (first.returncode, result.returncode) == (0, 2), first.stdout

@@ -12,7 +12,7 @@ from support.cluster_stand_in import LOGIN, OPERATOR, Response, envelope, gatewa
 @pytest.fixture
 def nightly(tmp_path):
     """`change(request, response)` may return another response."""
-    with mock(no_admin=True, empty=True) as url:
+    with mock(profile="documented", no_admin=True, empty=True) as url:
 
         def respond(request):
             response = request.send(url)

@@ -15,7 +15,7 @@ TOKENS = "PUT /accounts/{id}/tokens/add"
 
 @pytest.fixture
 def contract(tmp_path):
-    return runner(tmp_path)
+    return runner(tmp_path, profile="documented")
 
 
 def as_operator(request, url):

@@ -34,7 +34,7 @@ LOGINS = ["plain key", "admin key", "operator", "operator in 123", "operator in 
 
 @pytest.fixture
 def contract(tmp_path):
-    return runner(tmp_path)
+    return runner(tmp_path, profile="documented")
 
 
 def with_writes(routes, **options):

@@ -133,7 +133,7 @@ def test_a_preflight_passes_but_other_options_requests_do_not(start, target):
 
 
 @pytest.mark.parametrize(("quirks", "exit_code"), [({}, 0), ({"double-body": False}, 1)])
-def test_a_profile_file_selects_the_known_deviations(no_options, start, target, tmp_path, quirks, exit_code):
+def test_a_profile_file_selects_the_known_deviations(start, target, tmp_path, quirks, exit_code):
     file = tmp_path / "profile.json"
     file.write_text(json.dumps({"profile": "server", "quirks": quirks}))
     proxy = start(target.url, "--profile-file", str(file))

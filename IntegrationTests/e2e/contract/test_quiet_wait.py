@@ -52,7 +52,7 @@ def against(schedule_queue, *command, version=2, too_fast=None, login=OPERATOR, 
         response.headers["Date"] = format_datetime(date(now), usegmt=True)
         return response
 
-    with mock(no_admin=True) as url, gateway(respond) as front:
+    with mock(profile="documented", no_admin=True) as url, gateway(respond) as front:
         return run(*command, "--base-url", front.url, *login, "--timeout", 20), writes
 
 
@@ -154,7 +154,7 @@ def test_half_a_minute_of_silence_ends_the_run_only_if_the_whole_node_is_silent(
             raise ConnectionError
         return request.send(url)
 
-    with mock(no_admin=True) as url, gateway(respond) as front:
+    with mock(profile="documented", no_admin=True) as url, gateway(respond) as front:
         result = run(*CONTRACT, "--base-url", front.url, *OPERATOR)
     assert (result.returncode, "stopped responding" in result.stderr) == (code, code == 2), result.stderr
 

@@ -22,7 +22,10 @@ def repeating(url, path, times):
 
 
 def test_an_executor_for_each_of_its_tags_is_one_finding_that_a_baseline_can_accept(tmp_path):
-    with mock(no_admin=True) as url, repeating(url, "/executors", lambda row: len(row.get("tags") or [0])) as front:
+    with (
+        mock(profile="documented", no_admin=True) as url,
+        repeating(url, "/executors", lambda row: len(row.get("tags") or [0])) as front,
+    ):
         command = ["contract", "--base-url", front.url, *OPERATOR, "--only", "executors,side-effects"]
         command += ["--baseline", tmp_path / "accepted.json"]
         output = run(*command, "--write-baseline").stdout

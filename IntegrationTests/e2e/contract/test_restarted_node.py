@@ -83,7 +83,7 @@ def test_a_node_that_is_in_use_is_left_alone(cluster, command):
     [(None, True), ({"profile": "server", "quirks": {"running-jobs-are-requeued": False}}, False)],
     ids=["may-harm", "profile-file"],
 )
-def test_the_user_can_go_on_anyway(cluster, no_options, tmp_path, profile, warns):
+def test_the_user_can_go_on_anyway(cluster, tmp_path, profile, warns):
     (tmp_path / "profile.json").write_text(json.dumps(profile))
     option = ["--profile-file", tmp_path / "profile.json"] if profile else ["--may-harm", *SERVER]
     node = in_use(RestartedNode(node_2026(cluster), lead=30))

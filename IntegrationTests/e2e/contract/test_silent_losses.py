@@ -14,7 +14,7 @@ pytestmark = pytest.mark.any_pytest
 
 @pytest.fixture
 def contract(tmp_path):
-    return runner(tmp_path)
+    return runner(tmp_path, profile="documented")
 
 
 @pytest.mark.parametrize(
@@ -77,7 +77,10 @@ def test_a_gateway_that_refuses_chunks_with_another_status_is_told_which_are_all
 
 
 def test_a_clock_that_stands_still_is_not_taken_for_a_lost_date():
-    with mock(no_admin=True, clock="frozen") as url, gateway(lambda request: request.send(url)) as front:
+    with (
+        mock(profile="documented", no_admin=True, clock="frozen") as url,
+        gateway(lambda request: request.send(url)) as front,
+    ):
         result = run("contract", "--base-url", front.url, *OPERATOR, "--only", "executors", "--report", "json=-")
     checks = {each["name"]: each["outcome"] for each in json.loads(result.stdout)["checks"]}
     assert result.returncode == 0 and checks["a second updateExecutor changes modifiedBy again"] == "passed"

@@ -22,7 +22,7 @@ CREATIONS = "projects that are created at once each get their own row"
 
 @pytest.fixture
 def contract(tmp_path):
-    return runner(tmp_path)
+    return runner(tmp_path, profile="documented")
 
 
 def locking():

@@ -52,6 +52,7 @@ def documented(server):
     return Api(server, "documented")
 
 
+@pytest.mark.scheduler0_mock(accept_difference=["cron-seconds-first", "endless-cron-search"])
 def test_schedules_equal_those_of_the_cron_library(real):
     lines = (ROOT / "Fixtures/cron/observed.tsv").read_text().splitlines()
     jobs = 0
@@ -121,6 +122,7 @@ def test_fields_of_the_wrong_type_get_gos_messages(real, documented):
     ("quirk", "job"),
     [("endless-cron-search", {"spec": "0 0 0 30 2 *"}), ("unusual-clock-changes", {"timezone": "Africa/Cairo"})],
 )
+@pytest.mark.scheduler0_mock(accept_difference="endless-cron-search")
 def test_both_profiles_warn_of_what_neither_reproduces(real, documented, quirk, job):
     for api in (real, documented):
         assert api.create(**job)[0] == 202
@@ -130,9 +132,11 @@ def test_both_profiles_warn_of_what_neither_reproduces(real, documented, quirk, 
         assert quirk not in api.differs
 
 
+@pytest.mark.scheduler0_mock(accept_difference="update-replaces-job")
 def test_a_stored_spec_that_the_library_rejects_keeps_running(real, documented):
     assert documented.create(spec="@daily ", startDate="2026-12-26T00:00:00Z")[0] == 202
     assert documented.differs == "cron-library-syntax"
     real.control("PUT", "state", {**documented.control("GET", "state"), "settings": {"profile": "server"}})
+    # The update omits the spec, so that only the stored one is in question.
     assert real.send("PUT", "jobs/1", {"projectId": 123, "modifiedBy": "t", "data": "new"})[0] == 200
     assert real.control("POST", "clock/advance", {"by": "P3D"})["fired"] == 3

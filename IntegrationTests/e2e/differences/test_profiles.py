@@ -1,4 +1,4 @@
-"""Differential test: whatever `--profile server` does differently, the default profile has reported.
+"""Differential test: whatever `--profile server` does differently, the other profiles have reported.
 
 Each seeded scenario first runs with only the quirks that never warn. Every quirk it reports is then enabled and the
 scenario runs again, until nothing new is reported. At that point all responses and webhooks must equal those under
@@ -133,12 +133,14 @@ def run(server, steps, settings):
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("PROFILE_SCENARIOS", "70"))))
-def test_every_difference_is_reported(server, seed):
+@pytest.mark.parametrize("profile", ["realistic", "documented"])
+@pytest.mark.scheduler0_mock(strict=False)
+def test_every_difference_is_reported(server, profile, seed):
     steps = scenario(random.Random(seed))
     enabled, reported = set(), NEVER_WARN
     while not reported <= enabled:
         enabled |= reported
-        seen, reported = run(server, steps, {"quirks": dict.fromkeys(enabled, True)})
+        seen, reported = run(server, steps, {"profile": profile, "quirks": dict.fromkeys(enabled, True)})
     for ours, expected in zip(seen, run(server, steps, {"profile": "server"})[0]):
         assert ours == expected, f"reported only {sorted(enabled - NEVER_WARN)} for {steps}"
 
@@ -156,7 +158,7 @@ def test_retries_that_end_in_success_are_reported(server):
     "steps",
     [
         [("PUT", "__admin/sinks/hook", {"answers": [{"status": 500}]}), ("POST", "__admin/jobs/1/run", None)],
-        [("PUT", "api/v1/jobs/1", {"projectId": 123, "status": status, **AUTHOR}) for status in ("inactive", "active")],
+        [("PUT", "api/v1/jobs/1", {**JOB, "retryMax": 1, "status": status}) for status in ("inactive", "active")],
     ],
     ids=["a manual run fails", "a job is paused between runs"],
 )
@@ -168,7 +170,7 @@ def test_both_profiles_keep_the_same_execution_log(server, steps):
 
 def test_a_paused_job_that_returns_with_another_time_is_reported(server):
     changes = [{"status": "inactive"}, {"status": "active", "startDate": "2027-11-01T09:00:00+00:00"}]
-    updates = [("PUT", "api/v1/jobs/1", {"projectId": 123, **AUTHOR, **change}) for change in changes]
+    updates = [("PUT", "api/v1/jobs/1", {**JOB, **change}) for change in changes]
     steps = [("POST", "api/v1/jobs", [JOB]), *updates, ("POST", "__admin/clock/advance", {"by": "P1D"})]
     assert "planned-run-stays" in run(server, steps, {"profile": "documented"})[1]
     webhooks = run(server, steps, {"quirks": {"planned-run-stays": True}})[0][-1]
@@ -176,12 +178,13 @@ def test_a_paused_job_that_returns_with_another_time_is_reported(server):
 
 
 @pytest.mark.parametrize("field", ["startDate", "endDate"])
+@pytest.mark.scheduler0_mock(profile="documented", accept_difference="update-replaces-job")
 def test_the_advice_on_a_stored_date_is_to_send_it_again(scheduler0_mock, field):
     world, date = RawWorld(scheduler0_mock.url), {field: "2026-07-01T09:00:00-04:00"}
     world.job("0 0 9 * * *", timezone="America/New_York", **date)
 
     def advice_after(changes):
-        world.api("PUT", "jobs/1", {**AUTHOR, "data": "new", **changes})
+        world.api("PUT", "jobs/1", {**AUTHOR, "projectId": 123, "spec": "0 0 9 * * *", "data": "new", **changes})
         differences = world.admin("GET", "differences")["differences"]
         return [each["instead"] for each in differences if each["name"] == "zulu-dates-are-local"]
 

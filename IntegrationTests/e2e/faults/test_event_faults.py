@@ -53,7 +53,6 @@ def test_a_webhook_is_copied_or_moved_and_its_run_counts_once(world, to_handler,
 def test_a_job_that_is_due_at_once_is_sent_early_only_once(world):
     handled = []
     world.deliver_to(handled.append)
-    world.settings(quirks={"first-run-at-once": True})
     world.fault("webhook-early")
     create(world, spec="0 0 9 * * *", startDate=None)
     assert len(handled) == 1
@@ -65,10 +64,11 @@ def test_a_job_that_is_due_at_once_is_sent_early_only_once(world):
 def test_early_webhooks_stay_within_the_quota(world, quota):
     world.load({"extends": "quickstart", "accounts": [{"id": 123, "executionCount": quota}]})
     world.fault("webhook-early")
-    for _ in range(3):
+    for _ in range(4):
         create(world)
-    assert len(world.deliveries()) == quota
-    assert world.advance(hours=1).succeeded == len(world.sink("quickstart").received()) == quota
+    # The quota stops jobs only after an attempt has found it at 0, and by then all runs of that instant have begun.
+    assert len(world.deliveries()) == quota + 1
+    assert world.advance(hours=1).succeeded == len(world.sink("quickstart").received()) == 4
 
 
 def test_a_failed_early_webhook_is_the_first_attempt_also_in_a_snapshot(world):
@@ -147,7 +147,7 @@ def test_a_run_waits_for_its_early_webhook(world):
 def test_copies_from_before_a_reset_are_not_logged(world, fault):
     with paused_receiver(world) as reached:
         world.fault(fault)
-        create(world, startDate="2025-01-01T00:00:00Z")
+        create(world, spec="0 0 9 * * *", startDate=None)
         assert reached.wait(30)
         world.call("POST", "reset")
     assert world.deliveries() == []
@@ -163,17 +163,20 @@ def test_a_new_field_leaves_the_data_alone(world):
 
 
 @pytest.mark.parametrize(
-    ("spec", "zone", "arrivals"),
+    ("spec", "zone", "start", "arrivals"),
     [
-        ("0 30 23 * * *", "UTC", ["00:01"]),
-        ("0 29 23 * * *", "UTC", ["23:29"]),
-        ("0 45 23 * * *", "Asia/Tokyo", ["15:01"]),
-        ("0 40,50 23 * * *", "UTC", ["23:40", "00:01"]),
+        ("0 30 23 * * *", "UTC", "23:30:00Z", ["00:01"]),
+        pytest.param(
+            "0 29 23 * * *", "UTC", "23:29:00Z", ["23:29"],
+            marks=pytest.mark.scheduler0_mock(accept_difference="unused"),
+        ),
+        ("0 45 23 * * *", "Asia/Tokyo", "23:45:00+09:00", ["15:01"]),
+        ("0 40,50 23 * * *", "UTC", "23:40:00Z", ["23:40", "00:01"]),
     ],
 )
-def test_only_the_last_run_of_the_half_hour_before_midnight_is_late(world, spec, zone, arrivals):
+def test_only_the_last_run_of_the_half_hour_before_midnight_is_late(world, spec, zone, start, arrivals):
     world.fault("webhook-late")
-    create(world, spec=spec, timezone=zone, startDate=None)
+    create(world, spec=spec, timezone=zone, startDate=f"2026-01-01T{start}")
     world.advance(hours=25)
     assert [f"{each.at:%H:%M}" for each in world.deliveries()] == arrivals
 
@@ -184,10 +187,20 @@ def test_a_task_looks_unfinished_for_some_reads(world):
     assert [api(world, "GET", f"async-tasks/{task}").json()["data"]["state"] for _ in range(3)] == [1, 1, 2]
 
 
+def test_an_update_restores_a_job_that_is_gone(world):
+    create(world)
+    world.fault("job-gone", times=1)
+    response = api(world, "PUT", "jobs/1", {**JOB, "modifiedBy": "me"})
+    assert response.status_code == 200 and "deleted-jobs-come-back" in response.headers["X-Mock-Quirks"]
+    assert world.advance(hours=1).succeeded == 1
+
+
+@pytest.mark.scheduler0_mock(profile="documented")
 def test_a_job_that_is_gone_stays_gone(world):
     create(world), create(world)
     world.fault("job-gone", times=1, where={"job": 2})
-    assert [api(world, "PUT", f"jobs/{job}", {"modifiedBy": "me"}).status_code for job in (1, 2, 2)] == [200, 404, 404]
+    change = {**JOB, "modifiedBy": "me"}
+    assert [api(world, "PUT", f"jobs/{job}", change).status_code for job in (1, 2, 2)] == [200, 404, 404]
     assert [job.id for job in world.jobs()] == [1]
 
 
@@ -197,6 +210,7 @@ def test_other_jobs_come_first_and_their_data_keeps_its_form(world):
     kept = {"day": "2026-01-02", "at": "09:30", "zone": "Europe/Berlin", "paid": True}
     own = {"order": str(uuid.UUID(int=7)), "key": "user:17", "to": "ada@shop.invalid", "name": "ada", "seats": 2}
     create(world, data=json.dumps({**own, **kept}))
+    assert api(world, "GET", "jobs/1").ok  # A new job is listed once a request has found it.
     jobs = api(world, "GET", "jobs?offset=1").json()["data"]["jobs"]
     assert [job["id"] for job in jobs] == [9000002, 1]
     assert json.loads(jobs[0]["data"]) == {

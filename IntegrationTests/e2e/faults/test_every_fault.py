@@ -49,6 +49,7 @@ DATA = json.dumps({
     "copy": SECRETS[0], "to": f"ada@{MARK}",
 })
 QUOTA = 100
+SPEC = "0 45 23 * * *"
 PROMPT = {"prompt": "Remind me every day at 9am"}
 #: The reads of the control API that show the active faults or the server's age, or that never end.
 UNCOMPARED_READS = {"/faults", "/state", "/recording", "/test/summary", "/health", "/events"}
@@ -82,7 +83,7 @@ class Day:
                 self.used = sum(QUOTA - each["remaining"] for each in self.world.call("GET", "quota")["accounts"])
 
     def set_up(self, url):
-        job = {**JOB, "spec": "0 45 23 * * *", "data": DATA}
+        job = {**JOB, "spec": SPEC, "data": DATA}
         executor = {"id": 456, "webhookUrl": url, "webhookSecret": SECRETS[3]}
         self.world.load({"extends": "quickstart", "executors": [executor], "jobs": [job] * 3})
         if self.fault:
@@ -112,7 +113,7 @@ class Day:
         if isinstance(created, dict) and created["success"]:
             self.api("GET", f"async-tasks/{created['data']}")
         self.api("DELETE", "jobs/6", {"deletedBy": "me"})
-        self.api("PUT", "jobs/3", {"modifiedBy": "me", "data": DATA})
+        self.api("PUT", "jobs/3", {**JOB, "spec": SPEC, "modifiedBy": "me", "data": DATA})
         self.api("POST", "ai/prompt", PROMPT)
         self.api("POST", "ai/prompt/classify", PROMPT)
         self.read_jobs(123)

@@ -13,7 +13,7 @@ UUID = "1b4e28ba-2fa1-41d2-983f-7016d3cca427"
 
 
 def invented_data(world, data):
-    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "data": data})
+    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00", "data": data})
     world.fault("other-jobs", count=2)
     # The own job is not on the first page, so masking cannot learn the secret from that response.
     first, own = (RawWorld(world.url).api("GET", f"jobs?limit=2&offset={offset}")["jobs"][0] for offset in (0, 2))
@@ -97,6 +97,7 @@ def test_each_account_has_its_own_other_jobs(scheduler0_mock):
     assert totals == [3, 1, 3, 0]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unused")
 def test_a_real_job_with_an_invented_jobs_id_can_be_paused(scheduler0_mock):
     scheduler0_mock.load({"extends": "quickstart", "jobs": [{"id": 9000001, "spec": "0 0 9 * * *"}]})
     scheduler0_mock.fault("other-jobs")

@@ -33,9 +33,9 @@ def test_the_next_request_finds_every_webhook_that_was_due(scheduler0_mock, cli,
     world.fault("webhook-status", every=10)
     world.fault("webhook-twice")
     for rounds in range(1, 4):
-        create(world, 100, url, start=NOW)
+        create(world, 100, url, start=None)
         assert world.call("GET", "sinks/a?limit=1")["total"] == 180 * rounds
-    create(world, 100, url, start=NOW)
+    create(world, 100, url, start=None)
     assert world.call("GET", "deliveries?limit=1")["total"] == 190 * 4
     assert_replays(world, cli)
 
@@ -44,7 +44,7 @@ def test_a_long_poll_gets_the_whole_instant_and_replays(scheduler0_mock, cli):
     world = scheduler0_mock
     with ThreadPoolExecutor() as pool:
         waiting = pool.submit(world.sink("a").wait, 1, 60)
-        create(world, 100, "/__sink/a", start=NOW)
+        create(world, 100, "/__sink/a", start=None)
         assert len(waiting.result()) == 100
     assert_replays(world, cli)
 
@@ -75,6 +75,7 @@ def test_a_scripted_delay_has_one_result_by_every_way(scheduler0_mock, cli, url,
     assert_replays(world, cli)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_scripted_timeout_also_holds_after_a_redirect_and_in_another_world(scheduler0_mock_worlds, cli):
     world, other = scheduler0_mock_worlds("a"), scheduler0_mock_worlds("b")
     with receiver(lambda request: request.reply(307, headers={"Location": world.sink("a").url})) as gateway:
@@ -124,7 +125,7 @@ def test_a_secret_with_a_line_break_fails_by_every_way(scheduler0_mock, cli, url
 def test_such_a_secret_also_fails_while_the_clock_runs():
     with Server() as server:
         world = server.world()
-        create_jobs(world, 1, executorId=executor_with_secret(world, "/__sink/a", "hush\n"), spec="")
+        create_jobs(world, 1, executorId=executor_with_secret(world, "/__sink/a", "hush\n"), start=None)
         assert "has a line break" in world.deliveries(at_least=1)[0].reason
 
 

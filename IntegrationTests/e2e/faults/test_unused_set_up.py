@@ -47,7 +47,10 @@ def verdict(world, outcome="passed", **facts):
 def notes(world, *steps):
     for step in steps:
         step(world)
-    return [each["text"] for each in verdict(world)["unused"]]
+    result = verdict(world)
+    # An unused fault fails the test, and other unused set-up only warns. No other finding may hide the notes.
+    assert {each["name"] for each in result["findings"]} <= {"unused"}, result["failure"]
+    return [each["sentence"] for each in result["findings"]] + [each["text"] for each in result["unused"]]
 
 
 CREATE = api("POST", "jobs", [{**JOB, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}])
@@ -167,8 +170,9 @@ def test_there_is_no_needless_note(scheduler0_mock, steps):
 
 def test_a_shared_world_is_judged_at_its_end(scheduler0_mock):
     scheduler0_mock.fault("status")
-    assert verdict(scheduler0_mock, continues=True)["warnings"] == []
-    assert len(verdict(scheduler0_mock)["warnings"]) == 1
+    meanwhile = verdict(scheduler0_mock, continues=True)
+    assert (meanwhile["failed"], meanwhile["warnings"]) == (False, [])
+    assert len(notes(scheduler0_mock)) == 1
 
 
 def catalogue():
@@ -186,7 +190,7 @@ def test_every_fault_gets_a_note_unless_it_has_applied(scheduler0_mock, entry):
     jobs = [{**JOB, "spec": "", "startDate": f"2026-01-01T{time}Z"} for time in ("00:00:05", "23:45:00")]
     created = api("POST", "jobs", jobs, responds=name != "stall")(world)
     task = created["data"] if isinstance(created, dict) and created["success"] else "none"
-    update = api("PUT", "jobs/1", {"modifiedBy": "me"})
+    update = api("PUT", "jobs/1", {**jobs[0], "modifiedBy": "me"})
     assert notes(world, api("GET", f"async-tasks/{task}"), update, LIST, ASK, DAY, HOUR) == []
     assert world.faults()[0].applied == 1
 

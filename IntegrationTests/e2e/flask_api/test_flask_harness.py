@@ -216,6 +216,7 @@ def test_check_decoded_compares_the_whole_response(scheduler0_mock):
         ("/scheduler/jobs", {"Origin": DASHBOARD}, f"the origin {DASHBOARD} are not allowed"),
     ],
 )
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_the_advice_after_an_error_is_about_the_api_that_was_meant(scheduler0_mock, path, headers, advice):
     status = requests.get(scheduler0_mock.url + path, headers=headers).status_code
     assert status == (403 if "Origin" in headers else 404)

@@ -61,7 +61,7 @@ def test_a_server_takes_a_list_of_executors():
 def test_a_seed_may_use_an_executor_that_only_the_tests_configure(cli, tmp_path):
     seed = tmp_path / "seed.json"
     seed.write_text(json.dumps({"flaskJobs": [{**JOB, "executor": "slow"}]}))
-    result = cli("exec", "--seed-file", str(seed), "--", "true")
+    result = cli("exec", "--seed-file", str(seed), "--min-operations", "0", "--", "true")
     assert result.returncode == 0 and "--flask-executors" not in result.stderr
 
 

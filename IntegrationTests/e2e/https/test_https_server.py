@@ -107,7 +107,7 @@ def test_a_sink_with_an_https_url_receives_webhooks(server, world, name):
     sinks = [world.sink(name), server.world().sink(name)]
     for sink in sinks:
         world.call("PUT", "forwarding", {"to": sink.url, "path": "/due"})
-        world.run(world.call("POST", "jobs", {"spec": "0 0 9 * * *"})["id"])
+        world.run(world.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2100-01-01T09:00"})["id"])
         assert len(sink.wait(1, 60)) == 1
 
 

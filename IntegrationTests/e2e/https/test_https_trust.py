@@ -39,7 +39,7 @@ def temporary_folder(monkeypatch, tmp_path):
 
 
 def bundles_of_exec(cli):
-    result = cli("exec", "--tls", "--", sys.executable, "-c", READ_BUNDLES)
+    result = cli("exec", "--tls", "--min-operations", 0, "--", sys.executable, "-c", READ_BUNDLES)
     assert result.returncode == 0, result.stderr
     return json.loads(result.stdout)
 
@@ -107,10 +107,11 @@ def test_the_plugin_trusts_a_running_server_and_rejects_one_without_tls(pytester
 
 def test_a_sweep_injects_its_faults_over_tls(cli):
     login = '-H "X-API-Key: api-key" -H "X-Secret-Key: api-secret" -H "X-Account-ID: 123"'
-    job = '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]'
+    job = '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *","createdBy":"me"}]'
     create = f"curl --proto =https -fsS {login} -d '{job}' $SCHEDULER0_BASE_URL/api/v1/jobs"
-    result = cli("sweep", "--tls", "--", "sh", "-c", f"{create} || {create}")
-    assert result.returncode == 1, result.stdout + result.stderr
+    has_one_job = "curl --proto =https -fsS $SCHEDULER0_BASE_URL/__admin/jobs | grep -q '.total.:1,'"
+    result = cli("sweep", "--tls", "--", "sh", "-c", f"{create} || {create}; {has_one_job}")
+    assert (result.returncode, "created a duplicate" in result.stdout) == (1, True), result.stdout + result.stderr
     assert re.search("Reproduce: .*--tls", result.stdout)
 
 

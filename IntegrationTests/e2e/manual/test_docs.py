@@ -10,8 +10,6 @@ from support.checkout import ROOT
 
 from scheduler0_mock import Server
 
-pytestmark = pytest.mark.usefixtures("no_options")
-
 
 def blocks(page, language):
     found = re.findall(rf"^```{language}\n(.*?)^```", (ROOT / page).read_text(), re.MULTILINE | re.DOTALL)

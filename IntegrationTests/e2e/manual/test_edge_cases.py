@@ -9,8 +9,6 @@ from support.checkout import ROOT
 
 from scheduler0_mock import Server
 
-pytestmark = pytest.mark.usefixtures("no_options")
-
 GUIDE = (ROOT / "docs/edge-cases.md").read_text()
 
 

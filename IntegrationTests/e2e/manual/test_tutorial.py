@@ -7,8 +7,6 @@ import pytest
 from support.checkout import ROOT
 from support.client_packages import run
 
-pytestmark = pytest.mark.usefixtures("no_options")
-
 #: An instruction that names a file, or a block of code.
 PARTS = re.compile(r"(Save this as|Add this to|Change) `([\w.]+)`|^```(\w*)\n(.*?)^```", re.MULTILINE | re.DOTALL)
 

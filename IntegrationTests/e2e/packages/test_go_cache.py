@@ -11,13 +11,14 @@ from scheduler0_mock import Server
 
 pytestmark = pytest.mark.extra
 GO_TEST = ["go", "test", "-vet=off", "."]
+# The job has no startDate on purpose. That is only a warning, unless an option makes it a failure.
 START = """
 package cases
 import ("os"; "testing"; "scheduler0mock")
 var options = scheduler0mock.Options{Seed: os.Getenv("SEED")}
 func differ(world *scheduler0mock.World) {
 	world.API("POST", "/jobs", []map[string]any{{
-		"projectId": 123, "executorId": 456, "createdBy": "me", "timezone": "UTC", "spec": "0 9 * * *",
+		"projectId": 123, "executorId": 456, "createdBy": "me", "timezone": "UTC", "spec": "0 0 9 * * *",
 	}}, nil)
 }
 """
@@ -45,7 +46,7 @@ def test_a_passed_test_runs_again_with_a_new_variable_and_under_exec(tmp_path, t
     assert "strict mode is on" in run(folder, *GO_TEST, SCHEDULER0_MOCK_STRICT="1")[1]
     for _ in range(2):
         code, output = run(folder, "scheduler0-mock", "exec", "--fail-on-differences", "--", *GO_TEST)
-        assert (code, "cron-seconds-first" in output) == (1, True), output
+        assert (code, "first-run-at-once" in output) == (1, True), output
 
 
 def test_the_cache_hears_of_every_variable_that_the_server_obeys(tmp_path):

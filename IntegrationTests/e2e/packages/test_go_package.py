@@ -56,7 +56,8 @@ func TestProjects(t *testing.T) {
     t.Run("it's (a/b)", func(t *testing.T) {
         t.Parallel()
         world := scheduler0mock.New(t)
-        job := `[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]`
+        job := `[{"projectId":123,"executorId":456,"createdBy":"me","timezone":"UTC",
+            "spec":"0 0 9 * * *","startDate":"2026-01-01T09:00:00Z"}]`
         request, _ := http.NewRequest("POST", world.URL+"/api/v1/jobs", strings.NewReader(job))
         request.Header = http.Header{"X-Api-Key": {"api-key"}, "X-Secret-Key": {"api-secret"}, "X-Account-Id": {"123"}}
         http.DefaultClient.Do(request)
@@ -79,13 +80,13 @@ def module(tmp_path):
 
 
 @pytest.fixture
-def example(no_options, tmp_path):
+def example(tmp_path):
     shutil.copytree(ROOT / "Examples/go-reports", tmp_path, dirs_exist_ok=True)
     succeed(tmp_path, "go", "mod", "edit", f"-replace=scheduler0mock={ROOT}/go")
     return tmp_path
 
 
-def test_the_packages_own_tests_pass(no_options, program):
+def test_the_packages_own_tests_pass(program):
     output = succeed(ROOT / "go", "go", "test", "-count=1", "-v", SCHEDULER0_MOCK_BINARY=str(program))
     assert "--- PASS: TestStrictMode" in output
 
@@ -93,7 +94,9 @@ def test_the_packages_own_tests_pass(no_options, program):
 def test_a_failed_test_prints_its_world_and_saves_a_recording(module):
     code, output = run(module, "go", "test", SCHEDULER0_MOCK_SAVE="it's saved")
     assert code == 1
-    assert re.search(r"app_test\.go:\d+: scheduler0-mock: http\S+/worlds/TestFails-1\n +clock: frozen", output), output
+    heading = r"app_test\.go:\d+: scheduler0-mock: http\S+/worlds/TestFails-1\n"
+    quirk = r" +in its last response.*\n +projects-lose-authors: .*\n.*\n"
+    assert re.search(heading + quirk + " +clock: frozen", output), output
     assert "200 GET /projects" in output
     assert "/worlds/TestPanics-1" in output
     replay = re.search(r"recording: (.*) --serve", output)[1]
@@ -107,7 +110,8 @@ def test_exec_provides_the_server_and_the_defaults(module):
     command = ["go", "test", "-v", "-count=2", "-run=Settings"]
     output = succeed(module, "scheduler0-mock", "exec", *options, "--", *command, SCHEDULER0_MOCK_BINARY="/missing")
     assert (output.count("{1.0 server} 2031"), output.count("{1.2 documented} 2031")) == (2, 2), output
-    assert "{1.2 documented} 2026" in succeed(module, "scheduler0-mock", "exec", "--", *command)
+    output = succeed(module, "scheduler0-mock", "exec", "--", *command)
+    assert (output.count("{1.2 realistic} 2026"), output.count("{1.2 documented} 2026")) == (2, 2), output
     output = succeed(module, "scheduler0-mock", "exec", "--tls", "--", *command)
     assert "{1.2 documented} 2026 https://" in output
 
@@ -118,7 +122,7 @@ def test_a_server_that_cannot_start_is_reported(module, program, message):
     assert (code, output.count(message)) == (1, 3), output
 
 
-def test_the_manuals_sample_passes(no_options, module):
+def test_the_manuals_sample_passes(module):
     whole_file, shared_world = samples("go")
     (module / "app_test.go").write_text(whole_file)
     (module / "shared_test.go").write_text('package app\nimport ("os"; "testing"; "scheduler0mock")\n' + shared_world)

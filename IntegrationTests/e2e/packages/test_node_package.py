@@ -44,7 +44,8 @@ describe("projects", () => {
   test("it's (a/b)", async (t) => {
     const world = await newWorld(t);
     const headers = { "X-API-Key": world.apiKey, "X-Secret-Key": world.apiSecret, "X-Account-ID": world.accountId };
-    const body = '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]';
+    const body = `[{"projectId":123,"executorId":456,"createdBy":"me","timezone":"UTC",
+      "spec":"0 0 9 * * *","startDate":"2026-01-01T09:00:00Z"}]`;
     await fetch(`${world.url}/api/v1/jobs`, { method: "POST", headers, body }).catch(() => {});
     assert.equal((await world.jobs()).length, 1);
   });
@@ -73,7 +74,7 @@ def project(installed, tmp_path):
 
 
 @pytest.fixture
-def example(no_options, project):
+def example(project):
     ignore = shutil.ignore_patterns("node_modules")
     return shutil.copytree(ROOT / "Examples/node-digests", project, dirs_exist_ok=True, ignore=ignore)
 
@@ -83,7 +84,7 @@ def tools():
     return succeed(ROOT, "node/test/debian-tools").splitlines()[-1]
 
 
-def test_the_packages_own_tests_pass(no_options, program):
+def test_the_packages_own_tests_pass(program):
     output = succeed(ROOT / "node", "node", "--test", "--test-reporter=tap", SCHEDULER0_MOCK_BINARY=str(program))
     assert re.search(r"# pass [1-9]\d\n# fail 0", output)
 
@@ -92,7 +93,7 @@ def test_the_package_has_the_servers_version(cli):
     assert json.loads((ROOT / "node/package.json").read_text())["version"] in cli("--version").stdout
 
 
-def test_the_manuals_sample_passes_with_the_package_from_a_folder(no_options, tmp_path):
+def test_the_manuals_sample_passes_with_the_package_from_a_folder(tmp_path):
     (tmp_path / "package.json").write_text("{}")
     (install,) = [sample for sample in samples("sh") if "npm install" in sample]
     succeed(tmp_path, "sh", "-ec", install.replace("../scheduler0-mock", str(ROOT)))
@@ -100,7 +101,7 @@ def test_the_manuals_sample_passes_with_the_package_from_a_folder(no_options, tm
     assert "# pass 1" in succeed(tmp_path, "node", "--test", "--test-reporter=tap")
 
 
-def test_the_manuals_suite_passes(no_options, project):
+def test_the_manuals_suite_passes(project):
     hooks = 'import { after, before, beforeEach, it } from "node:test";'
     (project / "a.test.js").write_text(IMPORTS + hooks + samples("js")[2])
     assert "# pass 1" in succeed(project, "node", "--test", "--test-reporter=tap")
@@ -128,7 +129,7 @@ for (const options of [{}, { apiLevel: "1.2", profile: "documented" }]) {
     command = ["--", "node", "a.test.js"]
     output = succeed(project, "scheduler0-mock", "exec", *options, *command, SCHEDULER0_MOCK_BINARY="/missing")
     assert "1.0 server 2031\n1.2 documented 2031" in output
-    assert succeed(project, "scheduler0-mock", "exec", *command).count("1.2 documented 2026") == 2
+    assert "1.2 realistic 2026\n1.2 documented 2026" in succeed(project, "scheduler0-mock", "exec", *command)
 
 
 def test_exec_makes_node_trust_its_certificate_and_logs_a_rejection(project):

@@ -59,7 +59,7 @@ for (const name in HANDLERS) for (const status of [200, 400]) {
 
 
 @pytest.mark.parametrize("runner", ["node:test", "jest"])
-def test_the_response_alone_decides_whether_a_handler_fails_the_test(project, no_options, runner):
+def test_the_response_alone_decides_whether_a_handler_fails_the_test(project, runner):
     (project / "handlers.test.js").write_text(FAILING_HANDLERS)
     command = [*JEST, "--verbose"] if runner == "jest" else ["node", "--test", "--test-reporter=tap"]
     _, output = run(project, *command, "handlers.test.js")
@@ -145,7 +145,7 @@ def test_the_types_fit_both_kinds_of_module(project):
     succeed(project, "node", TOOLS / "bin/tsc", *options, *files)
 
 
-def test_the_manuals_sample_passes_under_ts_jest(no_options, project):
+def test_the_manuals_sample_passes_under_ts_jest(project):
     (sample,) = [each for each in samples("js") if "expect(" in each]
     (project / "manual.test.ts").write_text(sample + """
 declare const test: Function, expect: Function;
@@ -199,7 +199,7 @@ test("schedules", async () => void await require("./job.js")(await newWorld(), p
 @pytest.mark.parametrize(
     "runner", [["node", "--test"], JEST, MOCHA, MOCHA_WITHOUT_HOOKS], ids=["node", "jest", "mocha", "unknown-runner"]
 )
-def test_a_world_that_is_left_open_is_judged_with_no_option(project, no_options, runner):
+def test_a_world_that_is_left_open_is_judged_with_no_option(project, runner):
     (project / "open.spec.js").write_text(LEFT_OPEN)
     succeed(project, *runner, "open.spec.js")
     code, output = run(project, *runner, "open.spec.js", SPEC="0 9 * * *")

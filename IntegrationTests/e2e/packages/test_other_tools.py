@@ -50,7 +50,7 @@ async function test(name, body) {
 
 
 @pytest.fixture
-def node_project(tmp_path, no_options):
+def node_project(tmp_path):
     shutil.copytree(ROOT / "node", tmp_path / "node_modules/scheduler0-mock")
     return tmp_path
 

@@ -20,7 +20,6 @@ from scheduler0_mock import Server
 
 FOLDER = ROOT / "Fixtures/test-packages"
 TABLE = json.loads((FOLDER / "cases.json").read_text())
-pytestmark = pytest.mark.usefixtures("no_options")
 
 
 # A driver prepares a folder. It returns the command, and a function from that command's output to

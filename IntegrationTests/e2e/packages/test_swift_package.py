@@ -27,7 +27,7 @@ def reported(output):
 
 
 @pytest.mark.parametrize("profile", ["documented", "server"])
-def test_the_manuals_samples_pass(no_options, tests, tmp_path, profile):
+def test_the_manuals_samples_pass(tests, tmp_path, profile):
     variables = {"SCHEDULER0_MOCK_PROFILE": profile, "SCHEDULER0_MOCK_STRICT": "1"}
     assert "with 2 tests" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", r"Sample\d", **variables)
     assert "Executed 1 test" in succeed(tmp_path, tests, "AppTests.ReportTests", **variables)
@@ -51,7 +51,7 @@ def test_swift_testing_reports_and_saves_exactly_the_failed_tests(tests, tmp_pat
     assert len(list((tmp_path / "it's saved").iterdir())) == 5
     succeed(tmp_path, "sh", "-c", re.search("recording: (.*handlerThrows.*) --serve", output)[1])
     replayed = succeed(tmp_path, "sh", "-c", re.search("recording: (.*handlerHangs.*) --serve", output)[1])
-    assert "The recording ends before the handler responded to step 7 (webhook to" in replayed
+    assert "The recording ends before the handler responded to step 9 (webhook to" in replayed
 
 
 def test_parallel_tests_outgrow_the_soft_limit_of_open_files(tests, tmp_path):
@@ -75,7 +75,7 @@ def test_exec_fails_on_a_difference(tests, tmp_path):
     succeed(tmp_path, *command)
     code, output = run(tmp_path, "scheduler0-mock", "exec", "--tls", "--fail-on-differences", "--", *command)
     assert code == 1
-    assert "cron-seconds-first" in output
+    assert "first-run-at-start-date" in output
 
 
 def test_a_sweep_tells_the_cases_of_a_parameterised_test_apart(tests, tmp_path):
@@ -114,7 +114,7 @@ def test_a_variant_fails_a_declared_call_without_a_sweep(tests, tmp_path):
     assert "with 1 test" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", "declaredCallUnderVariant")
 
 
-def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(no_options, tmp_path):
+def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(tmp_path):
     example = tmp_path / "example"
     shutil.copytree(ROOT / "Examples/swift-invoices", example, ignore=shutil.ignore_patterns(".*"))
     sources = list(example.glob("*/*/*.swift"))

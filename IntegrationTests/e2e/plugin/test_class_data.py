@@ -1,8 +1,5 @@
 """With `sync_time`, the fixtures that run before a test's world have the time at which it starts."""
 
-import pytest
-
-pytestmark = pytest.mark.usefixtures("no_options")
 TESTS = """
 import os, time, unittest
 from datetime import datetime, timedelta, timezone

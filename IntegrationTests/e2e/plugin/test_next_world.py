@@ -16,7 +16,7 @@ def later(request):
 TESTS = """
 import pytest
 
-def check(world, server, year=2026, profile="documented"):
+def check(world, server, year=2026, profile="realistic"):
     assert (world.now.year, world.settings()["profile"], world.jobs()) == (year, profile, [])
     names = [each["name"] for each in server.world().call("GET", "worlds")["worlds"]]
     assert names == ["default", world.url.rpartition("/")[2]]

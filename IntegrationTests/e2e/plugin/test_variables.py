@@ -30,7 +30,6 @@ def test_it(scheduler0_mock):
     create()
     assert [each.status for each in scheduler0_mock.requests()] == [201]
 """
-pytestmark = pytest.mark.usefixtures("no_options")
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The profile `server` equals the recordings of the real server, and the default profile warns where it does not."""
+"""The profile `server` equals the recordings of the real server, and the other profiles warn where they do not."""
 
 import functools
 import json
@@ -13,7 +13,8 @@ from support import conversations
 from support.checkout import ROOT
 from support.timelines import Play, is_slow
 
-pytestmark = pytest.mark.any_pytest
+# The recordings make every kind of mistake on purpose.
+pytestmark = [pytest.mark.any_pytest, pytest.mark.scheduler0_mock(strict=False)]
 
 FOLDER = ROOT / "Fixtures/server-2026"
 
@@ -30,7 +31,7 @@ SLOW = [name for name, case in TIMELINES.items() if is_slow(case["timeline"])]
 TIMELINE_NAMES = sorted(TIMELINES, key=SLOW.__contains__)
 INTENDED = [place for entry in json.loads((FOLDER / "intended.json").read_text()) for place in entry["places"]]
 
-# The default profile's warnings. Each has been compared with its recording, and no other timeline has any.
+# The documented profile's warnings. Each has been compared with its recording, and no other timeline has any.
 WARNINGS = {
     "aggregation-fails": ["attempts-are-paid", "retries-of-retries"],
     "aggregation-second-attempt": ["attempts-are-paid", "retries-of-retries"],
@@ -162,7 +163,7 @@ def test_jobs_run_as_recorded(play, name):
 
 
 @pytest.mark.parametrize("name", TIMELINE_NAMES)
-def test_the_default_profile_warns_of_what_the_recording_shows(play, name):
+def test_the_documented_profile_warns_of_what_the_recording_shows(play, name):
     happened, warnings = play(name, "documented")
     recording = TIMELINES[name]["recording"]
     names = sorted(warning["name"] for warning in warnings)
@@ -179,7 +180,7 @@ def test_the_default_profile_warns_of_what_the_recording_shows(play, name):
         assert last_plan > end or end > timeline["seconds"]
 
 
-@pytest.mark.parametrize("profile", ["documented", "server"])
+@pytest.mark.parametrize("profile", ["realistic", "documented", "server"])
 def test_what_crashed_the_real_server_is_reported_and_nothing_else(profile):
     reported = {}
     with Server(api_level="1.2", clock="real", profile=profile) as server:
@@ -193,9 +194,11 @@ def test_what_crashed_the_real_server_is_reported_and_nothing_else(profile):
     assert crashed == {*UNPREDICTABLE, *sum(CRASHES.values(), [])} - {"spec-without-next-run"}
 
 
-def test_the_default_profile_predicts_no_other_status_than_the_recorded_one():
+@pytest.mark.parametrize("profile", ["realistic", "documented"])
+def test_a_profile_predicts_no_other_status_than_the_recorded_one(profile):
     """A warning that names a status is right, and the mock's own status is the recorded one if there is no warning."""
-    with Server(api_level="1.2", clock="real", empty=True) as server:
+    with Server(api_level="1.2", clock="real", profile=profile, empty=True) as server:
+        server.world().settings(quirks=OF_THE_NODE)
         conversations.play(server.url, conversations.FIRST_CUSTOMER)
         for name in ["deleted-executor", "executor-spaces", "test-invoke-job", "unused-fields"]:
             conversation = conversations.Conversation(server.url)

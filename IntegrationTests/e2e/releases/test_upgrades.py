@@ -34,13 +34,10 @@ def each_file(name, *companions):
     return pytest.mark.parametrize("file", list(files.values()), ids=lambda file: str(file.relative_to(RELEASES)))
 
 
-@pytest.fixture(autouse=True)
-def default_profile_of_the_release(request):
-    """The files of a release whose default was not `documented` are opened with today's defaults."""
-    parameters = request.node.callspec.params if hasattr(request.node, "callspec") else {}
-    release = parameters["file"].parent if "file" in parameters else parameters.get("release", RELEASES)
-    if (release / "state.json").exists() and '"profile":"realistic"' in (release / "state.json").read_text():
-        request.getfixturevalue("no_options")
+def serve_as(release, **options):
+    """A server with the release's default profile, under which its jobs have the runs that they had then."""
+    is_realistic = '"profile":"realistic"' in (release / "state.json").read_text()
+    return serve(profile=None if is_realistic else "documented", **options)
 
 
 def known_fields(new, old):
@@ -88,17 +85,17 @@ def assert_whole(server, release, ignored=()):
 @each_release
 def test_a_released_database_opens_whole(release, tmp_path):
     database = unpack(release, tmp_path)
-    serve(database=database).start().stop()
-    with serve(database=database) as server:
+    serve_as(release, database=database).start().stop()
+    with serve_as(release, database=database) as server:
         assert_whole(server, release)
 
 
 @each_file("state.json", "next-two-days.json")
 def test_a_released_state_loads_whole(file):
     release = file.parent
-    with serve(seed_file=release / "state.json") as server:
+    with serve_as(release, seed_file=release / "state.json") as server:
         assert_whole(server, release)
-    with serve() as server:
+    with serve_as(release) as server:
         server.world().load(json.loads((release / "state.json").read_text()))
         assert_whole(server, release)
 
@@ -115,7 +112,7 @@ def test_a_released_backup_is_restored(file, tmp_path, in_file):
     release = file.parent
     unpack(release, tmp_path)
     original = (tmp_path / "backup.db").read_bytes()
-    with serve(backup_dir=tmp_path, database=in_file and tmp_path / "new.db") as server:
+    with serve_as(release, backup_dir=tmp_path, database=in_file and tmp_path / "new.db") as server:
         call(server.url, "POST", "/api/v1/cluster/restore", {"filePath": "backup.db"})
         # The backup is a little older than the state, and the restore is a task itself.
         server.world().advance(json.loads((release / "state.json").read_text())["clock"]["now"])
@@ -159,7 +156,7 @@ def test_an_interrupted_migration_loses_nothing(program, tmp_path, stage):
     assert result.returncode != 0
     assert (tmp_path / "world.db.format1").exists() == (stage == "replacement")
     assert sql(database) == original
-    with serve(database=database) as server:
+    with serve_as(FORMAT_1, database=database) as server:
         assert_whole(server, FORMAT_1)
 
 
@@ -208,7 +205,7 @@ def test_a_released_baseline_still_accepts_its_findings(cli):
 @each_file("seed.yaml", "seed-yaml-state.json")
 def test_a_released_yaml_seed_gives_the_same_state(file):
     before = json.loads(file.with_name("seed-yaml-state.json").read_text())
-    with serve(seed_file=file) as server:
+    with serve_as(file.parent, seed_file=file) as server:
         assert known_fields(server.world().state(), before) == before
 
 

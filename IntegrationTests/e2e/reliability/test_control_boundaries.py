@@ -76,7 +76,7 @@ def real_calls(tmp_path_factory):
     """What the pytest plugin sends during a sweep with findings."""
     folder = shutil.copytree(APPLICATIONS / "orders", tmp_path_factory.mktemp("sweep") / "orders")
     (folder / "recorder.py").write_text(RECORDER)
-    result = run_pytest(folder, "-p", "recorder", "suite.py::test_remind", SWEEP, BUG="reads-once")
+    result = run_pytest(folder, "-p", "recorder", "suite.py::test_remind", SWEEP, BUG="ignores-task")
     assert result.returncode == 1, result.stdout
     return [json.loads(line) for line in (folder / "calls.jsonl").read_text().splitlines()]
 

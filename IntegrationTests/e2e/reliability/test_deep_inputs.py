@@ -64,6 +64,7 @@ def body_fields(document, schema):
         ("", "Sources/MockCore/FlaskAPScheduler/flask-apscheduler.json"),
     ],
 )
+@pytest.mark.scheduler0_mock(accept_difference="account-header-everywhere")
 def test_every_field_of_every_body(send, deep, prefix, file):
     document, statuses = json.loads((ROOT / file).read_text()), set()
     for path, item in document["paths"].items():

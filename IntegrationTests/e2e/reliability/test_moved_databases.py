@@ -14,7 +14,7 @@ from support.checkout import ROOT
 
 from scheduler0_mock import Server
 
-pytestmark = [pytest.mark.any_pytest, pytest.mark.usefixtures("no_options")]
+pytestmark = pytest.mark.any_pytest
 NOW = "2026-01-01T00:00:00Z"
 
 

@@ -25,6 +25,17 @@ def world(server):
     return RawWorld(server.url)
 
 
+def daily_job(world):
+    return world.job("0 0 9 * * *", startDate="2026-01-01T09:00:00Z")
+
+
+def finished_task(world, path):
+    """A new task has no output in its first two reads."""
+    task = [world.api("GET", path) for _ in range(3)][-1]
+    assert task["output"]
+    return task
+
+
 def test_restoring_a_backup_restores_the_flask_scheduler(world):
     world.flask_job("hourly", hours=1)
     world.api("POST", "cluster/backup-to-file", {"destPath": "a.db"})
@@ -35,7 +46,8 @@ def test_restoring_a_backup_restores_the_flask_scheduler(world):
 
 
 def test_setting_the_clock_back_replans_both_apis(world):
-    world.job("0 9 * * *")
+    # The job has started before the new time, and has not run since.
+    world.admin("PUT", "state", {"jobs": [{"spec": "0 0 9 * * *", "startDate": "2025-01-01T09:00:00Z"}]})
     world.flask_job("daily", trigger="cron", hour=9)
     world.flask_job("postponed", trigger="cron", hour=9, next_run_time="2027-01-01T00:00:00Z")
     for expected in "2025-06-01T09:00:00Z", "2025-06-02T09:00:00Z":
@@ -46,7 +58,7 @@ def test_setting_the_clock_back_replans_both_apis(world):
 
 
 def test_the_database_file_is_complete_after_a_stop(server, world, tmp_path):
-    world.job("0 9 * * *")
+    daily_job(world)
     server.stop()
     assert not (tmp_path / "world.db-wal").exists()
     with Server(database=shutil.copy("world.db", "copy.db")) as copy:
@@ -57,14 +69,15 @@ def test_the_database_file_is_complete_after_a_stop(server, world, tmp_path):
 @pytest.mark.parametrize("way", ["reset", "snapshot", "state"])
 def test_earlier_work_leaves_a_replaced_world_alone(world, way, work):
     if way != "reset":
-        world.job("0 9 * * *")
+        daily_job(world)
     state = world.admin("GET", "state")
     world.admin("PUT", "snapshots/a")
     world.admin("POST", "reset")
     with socket.create_server(("127.0.0.1", 0)) as hanging:
         url = f"http://127.0.0.1:{hanging.getsockname()[1]}/"
         hook = {"name": "n", "type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST", "createdBy": "test"}
-        world.job("* * * * *", executorId=world.api("POST", "executors", hook)["id"])
+        # A job without a startDate runs at once, so its webhook is under way when the work arrives.
+        world.job("0 * * * * *", executorId=world.api("POST", "executors", hook)["id"])
         waiting = world.send("POST", f"/__admin/{work[0]}", work[1])
         # A queued request cannot be observed, so give it time to arrive.
         time.sleep(0.5)
@@ -84,8 +97,8 @@ def test_a_restore_ends_the_advance_that_runs_it(world):
 
 
 def test_a_restore_keeps_the_restored_tasks(world):
-    path = f"async-tasks/{world.job('0 9 * * *')}"
-    task = world.api("GET", path)
+    path = f"async-tasks/{daily_job(world)}"
+    task = finished_task(world, path)
     world.api("POST", "cluster/backup-to-file", {"destPath": "a.db"})
     world.admin("POST", "reset")
     restore = world.api("POST", "cluster/restore", {"filePath": "a.db"})["requestId"]
@@ -94,7 +107,7 @@ def test_a_restore_keeps_the_restored_tasks(world):
 
 
 def test_calls_that_fail_on_a_locked_database_change_nothing(world):
-    world.job("0 9 * * *")
+    daily_job(world)
     world.admin("PUT", "faults/slow", {"delay": "PT0S"})
     views = ["state", "settings", "requests", "differences", "functions/a:b"]
     before = [world.admin("GET", view) for view in views]
@@ -133,6 +146,7 @@ def test_the_largest_sink_is_evicted(world):
         assert dict(db.execute("SELECT sink, COUNT(*) FROM sink_requests GROUP BY sink")) == {"small": 1, "large": 4}
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_long_unknown_paths_get_404(world):
     for prefix in "", "/api/v1", "/__admin", "/scheduler":
         for path in "/a" * 900, "/jobs" * 1000, "/" + "a" * 7000:
@@ -141,7 +155,7 @@ def test_long_unknown_paths_get_404(world):
 
 def test_forecasts_are_complete_or_say_so(server, world):
     world.api("PUT", "accounts/123/execution-count", {"count": 10_000})
-    world.job("* * * * *")
+    world.job("0 * * * * *", startDate="2026-01-01T00:01:00Z")
     assert len(server.world().upcoming(days=1)) == 1440
     assert world.admin("GET", "schedule")["truncated"] is True
     assert world.admin("GET", "schedule?limit=1440")["truncated"] is False

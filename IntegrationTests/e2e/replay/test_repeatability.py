@@ -84,8 +84,9 @@ def play(world, seed, receiver, extra_steps=()):
     return logs
 
 
-@pytest.mark.parametrize("profile", ["documented", "server"])
+@pytest.mark.parametrize("profile", ["realistic", "documented", "server"])
 @pytest.mark.parametrize("seed", range(4))
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_random_scenario_repeats_and_replays(seed, profile, receiver, cli, tmp_path):
     runs = []
     for _ in range(2):
@@ -99,6 +100,7 @@ def test_a_random_scenario_repeats_and_replays(seed, profile, receiver, cli, tmp
 
 
 @pytest.mark.parametrize("seed", [pytest.param(each, marks=[pytest.mark.slow] * (each in (1, 2))) for each in range(4)])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
     def call(*arguments):
         return lambda: world.call(*arguments, taken=(404,))
@@ -125,7 +127,7 @@ def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
         call("GET", "snapshots"),
         save,
     ]
-    profile = ["documented", "server"][seed % 2]
+    profile = ["realistic", "server"][seed % 2]
     for start in range(2):
         with Server(now="2026-01-01", profile=profile, database=tmp_path / "dev.db") as server:
             world = server.world()
@@ -153,7 +155,8 @@ def test_a_recording_that_begins_at_a_reset_replays(receiver, cli, tmp_path):
 def test_a_slow_delivery_keeps_its_number_and_since_does_not_pass_it(scheduler0_mock, receiver):
     world = scheduler0_mock
     targets = [executor(world, f"{receiver.url}/{path}") for path in ("held", "200")]
-    api(world, "POST", "/api/v1/jobs", [{**JOB, "executorId": target} for target in targets])
+    job = {**JOB, "startDate": "2026-01-01T09:00:00Z"}
+    api(world, "POST", "/api/v1/jobs", [{**job, "executorId": target} for target in targets])
     advance = threading.Thread(target=world.advance, kwargs={"days": 1})
     advance.start()
     assert [row.id for row in world.deliveries(since=0, at_least=1, within=30)] == [2]

@@ -12,6 +12,8 @@ from support.login import LOGIN
 
 from scheduler0_mock import Server, World
 
+DAILY = {**JOB, "startDate": "2026-01-01T09:00:00Z"}
+
 
 @pytest.fixture
 def replay(cli, tmp_path):
@@ -75,6 +77,7 @@ def test_a_busy_world_replays_without_its_receiver(scheduler0_mock, receiver, as
     assert len(receiver.calls) == calls > 12
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_running_clock_replays(scheduler0_mock, receiver, assert_replays):
     scheduler0_mock.tick(rate=600)
     jobs = [{**JOB, "spec": "0 * * * * *", "executorId": each} for each in (456, receiver.executor)]
@@ -96,6 +99,7 @@ def test_a_resumed_database_and_its_backups_replay(tmp_path, assert_replays):
             assert_replays(world)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_server_options_replay(receiver, assert_replays):
     options = {"flask_auth": "me:hunter", "flask_timezone": "Asia/Shanghai", "flask_prefix": "/api/cron"}
     with Server(now="2026-01-01", forward_to=f"http://127.0.0.1:{receiver.server_port}", **options) as server:
@@ -122,7 +126,7 @@ def test_secrets_are_masked_and_logins_still_replay(assert_replays):
         assert api(world, "GET", "/api/v1/accounts/1", None, {"X-Peer": "cmd"}, auth=("username", "hunter-operator")).ok
         executor(world, world.sink("b").url.replace("//", "//me:hunter3@") + "?token=hunter4")
         sink = executor(world, world.sink("a").url, webhookSecret='hunter&"é')
-        api(world, "POST", "/api/v1/jobs", [{**JOB, "executorId": sink, "data": '{"password": "hunter5"}'}])
+        api(world, "POST", "/api/v1/jobs", [{**DAILY, "executorId": sink, "data": '{"password": "hunter5"}'}])
         world.advance(days=1)
         assert len(world.sink("a").received()) == 1
         text = json.dumps(assert_replays(world))
@@ -155,7 +159,7 @@ def test_an_older_release_may_differ_as_intended(scheduler0_mock, assert_replays
     for step in recording["steps"][-3:]:
         body = json.loads(step["response"]["body"])
         if step["kind"] == "api":
-            del body["data"]["createdBy"]
+            del body["data"]["description"]
         else:
             body["error"] = "there is no such job"
         step["response"]["body"] = json.dumps(body)
@@ -164,7 +168,7 @@ def test_an_older_release_may_differ_as_intended(scheduler0_mock, assert_replays
     code, output = replay(recording)
     added, reworded, result = output.splitlines()
     assert code == 0
-    assert "/data/createdBy is" in added
+    assert "/data/description is" in added
     assert added.endswith("the field is new (and 1 more like it)")
     assert reworded.endswith("the wording has changed")
     assert result.endswith("The recording differs only as noted.")
@@ -195,6 +199,7 @@ def with_steps(recording, steps):
 
 
 @pytest.mark.parametrize("change, message", [("lacks", "was not recorded"), ("has more", "the webhook was not sent")])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_unmatched_webhooks_are_listed_without_waiting(
     scheduler0_mock, receiver, assert_replays, replay, change, message
 ):
@@ -230,8 +235,9 @@ def test_a_damaged_recording_exits_2(recording, replay, damage, message):
     assert (code, message in output) == (2, True), output
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_serve_shows_the_logs_and_still_calls_nobody(scheduler0_mock, receiver, assert_replays, program, tmp_path):
-    api(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "executorId": receiver.executor}])
+    api(scheduler0_mock, "POST", "/api/v1/jobs", [{**DAILY, "executorId": receiver.executor}])
     scheduler0_mock.advance(days=5)
     webhooks = [step["step"] for step in assert_replays(scheduler0_mock)["steps"] if step["kind"] == "webhook"]
     command = [program, "replay", tmp_path / "recording.json", "--serve", "--until", str(webhooks[3])]

@@ -14,6 +14,8 @@ from support.receivers import receiver
 
 from scheduler0_mock import Server
 
+DAILY = {**JOB, "startDate": "2026-01-01T09:00:00Z"}
+
 
 @pytest.fixture
 def save(cli, tmp_path):
@@ -61,11 +63,12 @@ def test_at_its_limit_a_recording_keeps_the_latest_steps(scheduler0_mock, save, 
     assert [step for step in file["steps"] if step["kind"] == "api"][-1]["request"]["path"] == "/api/v1/executions"
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_recording_can_begin_inside_an_advance(scheduler0_mock, save):
     world = scheduler0_mock
     with receiver(lambda handler: (fill(world, 4), handler.reply(500))) as app:
         world.call("PUT", "forwarding", {"to": app.url, "path": "/due"})
-        api(world, "POST", "/api/v1/jobs", [{**JOB, "retryMax": 1}])
+        api(world, "POST", "/api/v1/jobs", [{**DAILY, "retryMax": 1}])
         assert world.advance(days=3).failed == 3
     world.jobs()
     assert save(world)["steps"][0]["continued"]
@@ -81,7 +84,7 @@ def test_forwarding_and_snapshots_outlast_the_reset_command(scheduler0_mock, cli
     world = scheduler0_mock
     with receiver() as app:
         world.call("PUT", "forwarding", {"to": app.url, "path": "/due", "webhookSecret": "hush-1234"})
-        api(world, "POST", "/api/v1/jobs", [{**JOB, "data": '{"password": "hush-5678"}'}])
+        api(world, "POST", "/api/v1/jobs", [{**DAILY, "data": '{"password": "hush-5678"}'}])
         snapshot = world.snapshot("restored")
         world.snapshot("unused")
         cli("reset", "--url", world.url, check=True)

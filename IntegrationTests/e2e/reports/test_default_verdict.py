@@ -9,7 +9,6 @@ import pytest
 
 from scheduler0_mock import Server
 
-pytestmark = pytest.mark.usefixtures("no_options")
 JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "0 0 9 * * *"}
 TESTS = f"""
 import pytest, requests

@@ -309,6 +309,7 @@ def cluster():
 
 
 @TRAFFIC
+@pytest.mark.scheduler0_mock(accept_difference=["ignored-input", "unknown-route"])
 def test_reports_say_why_a_har_file_failed(cli, tmp_path, cluster, assert_reason, options, path, words):
     response = Request("GET", f"/api/v1{path}", LOGIN).send(cluster)
     content = {"mimeType": "application/json", "text": response.body.decode()}
@@ -318,6 +319,7 @@ def test_reports_say_why_a_har_file_failed(cli, tmp_path, cluster, assert_reason
 
 
 @TRAFFIC
+@pytest.mark.scheduler0_mock(accept_difference=["ignored-input", "unknown-route"])
 def test_reports_say_why_the_proxy_failed(program, tmp_path, cluster, assert_reason, options, path, words):
     command = [program, "proxy", "--target", cluster, "--listen=127.0.0.1:0", *options, *FLAGS]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as proxy:

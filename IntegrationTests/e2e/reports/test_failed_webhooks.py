@@ -110,7 +110,7 @@ def test_these_fail_nothing(judge, responses, steps, options, faults, warns):
     assert (verdict["failure"], "webhook-failed" in str(verdict["notices"])) == ("", warns)
 
 
-def test_a_standing_fault_excuses_the_second_webhook_of_a_duplicated_run(pytester, no_options, monkeypatch):
+def test_a_standing_fault_excuses_the_second_webhook_of_a_duplicated_run(pytester, monkeypatch):
     monkeypatch.setenv("SCHEDULER0_MOCK_FAULTS", "duplicate-run")
     pytester.makepyfile("""
         import pytest
@@ -126,7 +126,7 @@ def test_a_standing_fault_excuses_the_second_webhook_of_a_duplicated_run(pyteste
 
 
 @pytest.mark.parametrize("options, code", [([], 1), (["--accept-difference=webhook-failed"], 0)])
-def test_it_fails_exec_outside_a_test(cli, no_options, options, code):
+def test_it_fails_exec_outside_a_test(cli, options, code):
     script = """curl -sX PUT $SCHEDULER0_BASE_URL/__admin/forwarding -d '{"to":"%s","path":"/due"}'
         curl -s $SCHEDULER0_BASE_URL/__admin/jobs -d '{"spec":"0 0 9 * * *"}'; scheduler0-mock advance 1d; true"""
     with receiver(lambda webhook: webhook.reply(500, b"no card")) as application:

@@ -32,6 +32,7 @@ def test_an_unused_world_shows_its_clock_and_url(scheduler0_mock):
     ]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
     world = scheduler0_mock
     world.fault("status", status=503, times=1)
@@ -57,6 +58,7 @@ def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
     ]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unused")
 def test_users_text_stays_text_and_the_report_stays_short(scheduler0_mock):
     hostile = "\x1b[2J\r\n::error::x ##[error]y"
     send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "timezone": hostile, hostile: 1}])
@@ -76,7 +78,8 @@ def test_users_text_stays_text_and_the_report_stays_short(scheduler0_mock):
 @pytest.mark.scheduler0_mock(now="2020-01-01")
 def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
     world = scheduler0_mock
-    send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-01-02", "endDate": "2099-01-01"}])
+    dates = {"startDate": "2020-01-02T09:00:00Z", "endDate": "2099-01-01T09:00:00Z"}
+    send(world, "POST", "/api/v1/jobs", [{**JOB, **dates}])
     assert "clocks differ" not in report(world)
     assert "clocks differ" not in report(world, "?applicationTime=2020-01-01T00:00:30Z")
     *others, last = report(world, "?applicationTime=2020-06-01T00:00:00Z").splitlines()
@@ -89,7 +92,7 @@ def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
     assert f"sent {soon}, which is near the wall clock\n  Do this." in report(world, "?clockAdvice=Do%20this.")
 
 
-@pytest.mark.scheduler0_mock(profile="server")
+@pytest.mark.scheduler0_mock(profile="server", accept_difference="cron-seconds-first")
 def test_the_quirks_that_a_test_met_are_listed(scheduler0_mock):
     def met():
         return report(scheduler0_mock).partition("differences` explains: ")[2].split()
@@ -112,6 +115,7 @@ def test_an_exhausted_quota_is_named(scheduler0_mock):
     assert "quota: The execution quota stopped 1 job" in report(scheduler0_mock)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="missing-handler")
 def test_it_says_why_a_handler_was_not_called(scheduler0_mock):
     def behind_login(environ, start_response):
         start_response("200 OK" if environ["PATH_INFO"] == "/login" else "302 Found", [("Location", "/login")])
@@ -138,6 +142,7 @@ def test_under_server_the_quirks_that_change_runs_come_first(scheduler0_mock):
     assert text.index("runs-after-end-date") < text.index("dates-keep-offset")
 
 
+@pytest.mark.scheduler0_mock(profile="documented")
 def test_a_test_invocation_that_calls_its_receiver_keeps_its_warning(scheduler0_mock):
     body = {"job": {"startDate": "2036-05-01T09:00:00"}}
     assert send(scheduler0_mock, "POST", "/api/v1/executors/456/test-invoke", body)[0] == 200

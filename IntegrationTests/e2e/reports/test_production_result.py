@@ -8,7 +8,6 @@ from support.raw_world import RawWorld
 
 from scheduler0_mock import Server
 
-pytestmark = pytest.mark.usefixtures("no_options")
 EXEC = ["scheduler0-mock", "exec", "--"]
 START = """
 import time
@@ -82,6 +81,7 @@ def test_a_refusal_fails_strict_mode(pytester):
     result.assert_outcomes(failed=4)
 
 
+@pytest.mark.scheduler0_mock(accept_difference=["past-dates-refused", "retry-max-three"])
 def test_serve_responds_as_the_documentation_says():
     with Server() as server:
         world = RawWorld(server.url)

@@ -15,6 +15,7 @@ from support.login import LOGIN
 from scheduler0_mock import Server
 
 JOB = {"projectId": 123, "timezone": "UTC", "createdBy": "me", "startDate": "2099-01-01T00:00:00Z"}
+VALID = {**JOB, "executorId": 456}
 ROW = {"id": 123, "name": "Quickstart", "accountId": 123, "dateCreated": "2026-01-01T00:00:00Z"}
 
 #: Method, path, body, and the finding expected: kind, operation, part of its message.
@@ -28,8 +29,8 @@ REQUESTS = [
     ("POST", "/projects", {"name": "n", "description": "d"}, ("request", "createProject", "createdBy")),
     ("GET", "/jbos", None, ("route", None, "GET /api/v1/jbos")),
     ("PATCH", "/jobs", None, ("route", None, "found PATCH")),
-    ("POST", "/jobs", [{**JOB, "cron": "0 0 9 * * *"}], ("ignored", "createJobs", '"cron"; did you mean spec?')),
-    ("POST", "/jobs", [{**JOB, "executor_id": 456}] * 2, ("ignored", "createJobs", "did you mean executorId?")),
+    ("POST", "/jobs", [{**VALID, "cron": "@daily"}], ("ignored", "createJobs", '"cron"; did you mean spec?')),
+    ("POST", "/jobs", [{**VALID, "executor_id": 456}] * 2, ("ignored", "createJobs", "did you mean executorId?")),
     ("GET", "/jobs?projectid=1", None, ("ignored", "listJobs", "did you mean projectId?")),
     ("GET", "/executions?orderByDirection=ASC", None, ("ignored", "listExecutions", "did you mean orderDirection?")),
     (
@@ -108,6 +109,7 @@ def of_kind(*kinds):
 
 
 @pytest.mark.parametrize("entry", ["exec", "exec pytest", "pytest", "xdist", "pytest url", "proxy", "har"])
+@pytest.mark.scheduler0_mock(accept_difference=["ignored-input", "unknown-route"])
 def test_every_entry_point_has_the_same_findings_and_coverage(run, entry):
     _, report = run(entry, REQUESTS)
     # Only the mock knows what the real server would have done.
@@ -128,6 +130,7 @@ def test_every_entry_point_has_the_same_findings_and_coverage(run, entry):
     assert "api-secret" not in json.dumps(report)
 
 
+@pytest.mark.scheduler0_mock(accept_difference="ignored-input")
 def test_the_request_log_shows_violations_and_ignored_input(scheduler0_mock):
     rows = of_kind(None, "request", "ignored")
     send(scheduler0_mock.url, rows)
@@ -138,6 +141,7 @@ def test_the_request_log_shows_violations_and_ignored_input(scheduler0_mock):
 
 
 @pytest.mark.parametrize("entry", ["exec", "pytest", "proxy", "har"])
+@pytest.mark.scheduler0_mock(accept_difference="ignored-input")
 def test_options_decide_the_exit_code(run, entry):
     strict = "--strict" if entry == "pytest" else "--strict-requests"
     for rows, flags, expected in [
@@ -182,6 +186,7 @@ def test_a_cause_at_two_operations_fails_both(cli, program, tmp_path, entry):
         assert [each["exchange"] for each in shared["occurrences"]] == [f"GET /api/v1{p} → 418" for p in paths[1:]]
 
 
+@pytest.mark.usefixtures("mistakes")
 def test_reports_of_shards_add_up(run, cli, tmp_path):
     for name in "ab":
         assert run("exec", of_kind("request", "ignored"))[0] == 0
@@ -200,18 +205,21 @@ def test_plain_pytest_ends_with_a_summary(pytester, workers):
 import pytest, requests
 
 @pytest.mark.parametrize("case", [1, 2])
-def test_absent(scheduler0_mock, case):
+def test_analytics(scheduler0_mock, case):
     scheduler0_mock.fault("status", status=503, times=1)
-    for _ in range(2):
-        with pytest.raises(requests.HTTPError):
-            scheduler0_mock.client().get_executor("99")
+    path = "/executions/analytics?startDate=2026-01-01&startTime=09:00:00"
+    with pytest.raises(requests.HTTPError):
+        scheduler0_mock.client()._get(path)
+    scheduler0_mock.call("POST", "jobs", {"startDate": "2026-01-01T09:00:00Z"})
+    scheduler0_mock.advance(hours=10)
+    scheduler0_mock.client()._get(path)
     scheduler0_mock.reset()
 """)
     result = pytester.runpytest_subprocess("-n", workers)
     assert result.ret == 0
     result.stdout.fnmatch_lines([
         "scheduler0-mock: 4 requests served, 0 contract violations, 2 bodies not checked",
-        "  unknown-executor-is-zero (2): *", "    first in *::test_absent*",
+        "  hourly-analytics (2): *", "    first in *::test_analytics*",
     ])
 
 
@@ -238,7 +246,7 @@ def test_late():
 
 
 def test_exec_warns_when_nothing_was_checked(cli):
-    done = cli("exec", "--", "true")
+    done = cli("exec", "--min-operations", "0", "--", "true")
     assert done.returncode == 0 and "warning: no requests" in done.stderr
 
 
@@ -262,10 +270,10 @@ def test_exec_exempts_its_server_from_proxies(cli, given, expected):
 @pytest.mark.parametrize("workers", ["0", "2"])
 @pytest.mark.parametrize(
     ("job", "quirks", "is_quiet"),
-    [({}, {}, False), ({"startDate": "2026-01-01T09:00:00Z"}, {}, True), ({}, {"first-run-at-once": False}, True)],
+    [({}, {}, False), ({"spec": "0 0 9 * * *"}, {}, True), ({}, {"cron-seconds-first": False}, True)],
 )
 def test_strict_mode_only_warns_of_the_differences_of_a_markers_seed(pytester, workers, job, quirks, is_quiet):
-    seed = {"jobs": [{"spec": "0 0 9 * * *", "executorId": 456, **job}]}
+    seed = {"jobs": [{"spec": "0 9 * * *", "executorId": 456, **job}]}
     pytester.makepyfile(f"""
 import pytest
 
@@ -275,15 +283,15 @@ def test_week(scheduler0_mock):
 """)
     result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-n", workers)
     assert result.ret == 0
-    assert ("first-run-at-once" in result.stdout.str()) != is_quiet
+    assert ("cron-seconds-first" in result.stdout.str()) != is_quiet
 
 
 def test_a_loaded_state_reports_what_a_seed_file_reports(scheduler0_mock_server):
     world = scheduler0_mock_server.world("loaded")
     for count in [1, 2]:
-        world.call("PUT", "state", {"jobs": [{"spec": "0 0 9 * * *", "executorId": 456}]})
+        world.call("PUT", "state", {"jobs": [{"spec": "0 9 * * *", "executorId": 456}]})
         rows = world.call("GET", "differences")["differences"]
-        assert [(row["name"], row["count"]) for row in rows] == [("first-run-at-once", count)]
+        assert [(row["name"], row["count"]) for row in rows] == [("cron-seconds-first", count)]
 
 
 @pytest.mark.parametrize("workers", ["0", "2"])
@@ -333,7 +341,8 @@ def test_a_misspelt_strict_option_of_a_test_does_not_turn_the_check_off(pytester
 )
 def test_a_seeds_five_field_spec_is_a_difference(cli, tmp_path, job, code):
     (tmp_path / "seed.json").write_text(json.dumps({"jobs": [{"startDate": "2026-01-05T09:00:00Z", **job}]}))
-    done = cli("exec", "--fail-on-differences", "--seed-file", "seed.json", "--now", "2026-01-01", "--", "true")
+    options = ["--fail-on-differences", "--seed-file", "seed.json", "--now", "2026-01-01", "--min-operations", "0"]
+    done = cli("exec", *options, "--", "true")
     assert (done.returncode, "cron-seconds-first" in done.stderr) == (code, code == 1), done.stderr
 
 

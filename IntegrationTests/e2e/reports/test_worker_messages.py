@@ -10,6 +10,7 @@ ONE = "2026-01-01T01:00:00Z"
 ONCE = {"executorId": 457, "startDate": ONE}
 HOURLY = {**ONCE, "spec": "0 0 * * * *"}
 FATAL = {"executionVersion": 1, "nextExecutionTime": ONE}
+CRASHES = pytest.mark.scheduler0_mock(accept_difference="reports-crash-server")
 
 
 def seeded(*jobs):
@@ -31,6 +32,7 @@ def differences(world):
 
 
 @seeded(ONCE, {**HOURLY, "status": "inactive"})
+@pytest.mark.scheduler0_mock(profile="documented")
 def test_each_advice_of_a_quirk_is_given(scheduler0_mock):
     pull(scheduler0_mock)
     report(scheduler0_mock)
@@ -69,7 +71,7 @@ def test_a_late_report_replaces_only_its_own_failure(scheduler0_mock):
 
 
 @seeded(ONCE)
-@pytest.mark.parametrize("pulls, stays", [(0, False), (1, False), (2, True)])
+@pytest.mark.parametrize("pulls, stays", [(0, False), (1, False), pytest.param(2, True, marks=CRASHES)])
 def test_an_advance_leaves_the_worker_time_to_delete_its_job(scheduler0_mock, pulls, stays):
     with ThreadPoolExecutor() as pool:
         advance = pool.submit(scheduler0_mock.advance, days=30, wait_for_workers=True)

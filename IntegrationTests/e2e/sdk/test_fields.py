@@ -27,11 +27,13 @@ def fields(row, schema):
 
 
 def test_a_new_job_stores_every_field(world):
-    body = fields(world.api("GET", ROWS["Job"]), "JobCreate") | {"startDate": "2026-01-02T00:00:00Z"}
-    task = world.api("GET", f"async-tasks/{world.api('POST', 'jobs', [body])}")
+    body = fields(world.api("GET", ROWS["Job"]), "JobCreate") | {"startDate": "2026-01-02T09:30:00+05:30"}
+    path = f"async-tasks/{world.api('POST', 'jobs', [body])}"
+    task = [world.api("GET", path) for _ in range(3)][-1]  # A new task has no output in its first two reads.
     assert fields(world.api("GET", f"jobs/{json.loads(task['output'])[0]['id']}"), "JobCreate") == body
 
 
+@pytest.mark.scheduler0_mock(profile="documented", strict=False)
 def test_an_update_stores_every_field_and_keeps_those_that_it_omits(world):
     body = fields(world.api("GET", ROWS["Job"]), "JobUpdate") | {"startDate": "2026-01-02T00:00:00Z"}
     for update in (body, {"modifiedBy": body["modifiedBy"]}):

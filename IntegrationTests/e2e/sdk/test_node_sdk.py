@@ -39,7 +39,7 @@ MUTATIONS = {
 
 
 @pytest.fixture
-def example(tmp_path, no_options):
+def example(tmp_path):
     ignore = shutil.ignore_patterns("node_modules")
     folder = shutil.copytree(ROOT / "Examples/node-sdk", tmp_path / "sdk", ignore=ignore)
     shutil.copytree(ROOT / "node", folder / "node_modules/scheduler0-mock")

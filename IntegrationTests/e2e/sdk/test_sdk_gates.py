@@ -124,7 +124,7 @@ def test_an_sdk_without_metadata_is_imported_and_sets_the_level(scheduler0_mock,
     assert scheduler0_mock.settings()["apiLevel"] == "1.0"
 
 
-def test_the_guide_runs_as_written(no_options, tmp_path):
+def test_the_guide_runs_as_written(tmp_path):
     page = "docs/sdk.md"
     _, client, *tests = samples("python", page)[:4]
     (tmp_path / "tinysdk.py").write_text(client)

@@ -50,7 +50,7 @@ class Client(Client):
 
 
 @pytest.fixture
-def project(tmp_path, no_options):
+def project(tmp_path):
     _, client, fixtures, _, recipes = samples("python", "docs/sdk.md")
     (tmp_path / "tinysdk.py").write_text(client + CLIENT)
     (tmp_path / "test_sdk.py").write_text("\n\n".join([fixtures[: fixtures.index("def test_")], recipes]))

@@ -148,6 +148,7 @@ def test_logs_and_recordings_leave_no_piece_of_a_secret_and_still_replay(schedul
     world = scheduler0_mock
     jobs = [{**JOB, "data": text} for format_name in NESTING | FLAT for text in texts(format_name, 3)]
     assert api(world, "POST", "/api/v1/jobs", jobs).status_code == 202
+    world.advance(seconds=1)  # New jobs are listed once the clock has moved.
     assert MARK in api(world, "GET", "/api/v1/jobs?limit=100").text
     world.advance(days=1)
     paths = ["recording", "requests.har", "requests/1", *(f"deliveries/{row.id}" for row in world.deliveries())]

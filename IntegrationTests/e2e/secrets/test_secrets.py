@@ -112,6 +112,7 @@ def plant(world, planter, receiver, keys):
 
 
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.scheduler0_mock(accept_difference=["unknown-route", "webhook-failed"])
 def test_no_output_has_a_planted_secret(seed, receiver, cli, tmp_path):
     planter = Planter(seed)
     key, secret, password, token = (planter.secret(plain=True) for _ in range(4))
@@ -122,7 +123,7 @@ def test_no_output_has_a_planted_secret(seed, receiver, cli, tmp_path):
     }
     (tmp_path / "seed.json").write_text(json.dumps(document))
     options = {"seed_file": tmp_path / "seed.json", "password": password, "admin_token": token, "log_level": "debug"}
-    with Server(now="2026-01-01", profile=["documented", "server"][seed % 2], **options) as server:
+    with Server(now="2026-01-01", profile=["realistic", "server", "documented"][seed], **options) as server:
         world = server.world()
         world.call("PUT", "report")
         plant(world, planter, receiver, {**LOGIN, "X-API-Key": key, "X-Secret-Key": secret})
@@ -206,6 +207,7 @@ def test_masked_data_at_the_size_limit_replays(scheduler0_mock, cli, tmp_path, d
 def test_export_says_what_it_replaced_and_kept(scheduler0_mock, cli):
     target = executor(scheduler0_mock, "https://app.example/a?jwt=LEAK1&v=2&tenant=7")
     api(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "executorId": target, "data": '{"token": "LEAK2"}'}] * 3)
+    assert api(scheduler0_mock, "GET", "/api/v1/jobs/1").ok  # New jobs are listed once one has been found.
     export = ["export", "--base-url", scheduler0_mock.url, "--api-key", "api-key", "--api-secret", "api-secret"]
     result = cli(*export, "--account-id", "123")
     assert leaks(result.stdout + result.stderr) == []

@@ -35,7 +35,8 @@ def world(outside, request):
 
 
 def daily(world, url):
-    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "executorId": executor(world, url)})
+    job = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00", "executorId": executor(world, url)}
+    world.call("POST", "jobs", job)
 
 
 def assert_replays(world, cli, tmp_path):
@@ -115,7 +116,7 @@ func TestSink(t *testing.T) {
     sink := world.Sink("orders")
     world.API("PUT", "/executors/456", map[string]string{"name": "a", "type": "webhook_url",
         "webhookUrl": sink.URL, "webhookMethod": "POST", "modifiedBy": "me"}, nil)
-    world.Call("POST", "jobs", map[string]string{"spec": "0 0 9 * * *"}, nil)
+    world.Call("POST", "jobs", map[string]string{"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}, nil)
     world.Call("POST", "clock/advance", map[string]string{"by": "1d"}, nil)
     if len(sink.Received()) != 1 { t.Fatal(world.Deliveries()) }
 }""")
@@ -127,7 +128,7 @@ test("sink", async (t) => {{
   const world = await newWorld(t), sink = world.sink("orders");
   await world.api("PUT", "/executors/456",
     {{ name: "a", type: "webhook_url", webhookUrl: sink.url, webhookMethod: "POST", modifiedBy: "me" }});
-  await world.call("POST", "jobs", {{ spec: "0 0 9 * * *" }});
+  await world.call("POST", "jobs", {{ spec: "0 0 9 * * *", startDate: "2026-01-01T09:00:00Z" }});
   await world.advance("1d");
   assert.equal((await sink.received()).length, 1);
 }});""")

@@ -49,6 +49,7 @@ def test_the_path_applies_only_to_the_sample_executor(app, cli):
 
 
 @pytest.mark.parametrize("name", [None, "named"])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_404_for_the_path_of_a_sink_names_the_remedy(app, cli, name):
     with Server(now="2026-01-01", forward_to=app.url) as server:
         world = server.world(name) if name else server.world()

@@ -159,7 +159,7 @@ def test_own_server(end):
 @pytest.mark.parametrize("arguments", [
     ["test_own.py"], [], ["test_own.py", "--scheduler0-mock-webhook-hosts=localhost"],
 ], ids=["alone", "beside the fixture", "with a list"])
-def test_the_host_of_a_tests_own_server_is_named_once(no_options, project, arguments):
+def test_the_host_of_a_tests_own_server_is_named_once(project, arguments):
     project.makepyfile(test_own=OWN_SERVER, shared=TEST)
     result = project.run( sys.executable, "-m", "pytest", *arguments)
     output = result.stdout.str() + result.stderr.str()
@@ -187,7 +187,7 @@ def test_unused_server():
 
 @pytest.mark.parametrize("tests, summaries", [(OWN_SERVER, 1), (OVERRIDDEN, 1), (UNUSED, 0)],
                          ids=["in a test", "of the fixture", "nothing to say"])
-def test_under_exec_pytest_sums_up_the_servers_that_exec_does_not_see(no_options, project, cli, tests, summaries):
+def test_under_exec_pytest_sums_up_the_servers_that_exec_does_not_see(project, cli, tests, summaries):
     project.makepyfile(test_own=tests, shared=TEST)
     result = cli("exec", "--min-operations=0", "--", sys.executable, "-m", "pytest", "test_own.py", cwd=project.path)
     output = result.stdout + result.stderr

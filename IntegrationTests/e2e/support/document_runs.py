@@ -29,7 +29,7 @@ def live_rows(url):
     return [row for account in accounts for collection in rows(url, account).values() for row in collection]
 
 
-def runner(tmp_path):
+def runner(tmp_path, **every_server):
     def check(document, *options, routes=(), handler=correct_write, login="operator", leaves_rows=False, **server):
         """Runs the suite on a server whose `handler` serves `routes`. `sent` has the requests that it got."""
         (tmp_path / "own.json").write_text(json.dumps(document))
@@ -41,7 +41,7 @@ def runner(tmp_path):
             sent.append(request)
             return handler(request, url)
 
-        with mock(**{"no_admin": True, **server}) as url, gateway(respond) as front:
+        with mock(**{"no_admin": True, **every_server, **server}) as url, gateway(respond) as front:
             job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2099-01-01T00:00:00Z"}
             assert post(url, "jobs", [{**job, "createdBy": "user"}]).status == 202
             options += (*log_in(url, login), "--openapi", tmp_path / "own.json", f"--report=json={tmp_path}/report")

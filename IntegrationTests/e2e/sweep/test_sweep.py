@@ -19,7 +19,7 @@ def applications(tmp_path):
 
 
 @pytest.fixture
-def example(no_options, tmp_path):
+def example(tmp_path):
     return shutil.copytree(ROOT / "Examples/python-reminders", tmp_path / "example")
 
 
@@ -236,10 +236,12 @@ def test_a_quirk_that_only_the_test_meets_is_a_risk(sweep):
         def test_it(scheduler0_mock):
             client = scheduler0_mock.client()
             schedule(client)
-            assert [job["endDate"] for job in client.list_jobs(123)["data"]["jobs"]] == [None]
+            scheduler0_mock.advance(days=1)
+            rows = client._get("/executions?state=success")["data"]["executions"]
+            assert rows and all(row["uniqueId"] for row in rows)
         """
     )
-    assert "real-server:zero-dates" in risks(result.stdout), result.stdout
+    assert "real-server:outcomes-have-no-identity" in risks(result.stdout), result.stdout
     assert "only the test's own calls meet this quirk" in result.stdout
 
 

@@ -8,11 +8,19 @@ from support.checkout import APPLICATIONS
 from support.sweeping import SWEEP, causes, findings, paste, reproductions, risks, run_pytest
 
 EACH_LINE = r"(?s:.*)orders.py:\d+ via orders.py:\d+ via orders.py:\d+"
+#: By default these bugs fail the test itself, and name a quirk. Under the profile `documented` it takes a sweep.
+FOUND_WITHOUT_A_SWEEP = {"reads-once": "task-events-first", "no-author": "job-creator-required"}
 
 
 @pytest.fixture
 def service(tmp_path):
     return shutil.copytree(APPLICATIONS / "orders", tmp_path / "orders")
+
+
+@pytest.mark.parametrize(("bug", "quirk"), FOUND_WITHOUT_A_SWEEP.items())
+def test_a_bug_that_production_always_shows_needs_no_sweep(service, bug, quirk):
+    result = run_pytest(service, "suite.py::test_remind", BUG=bug)
+    assert result.returncode == 1 and f"the mock did as production does:\n  {quirk}:" in result.stdout, result.stdout
 
 
 def test_the_correct_service_has_no_findings(service):
@@ -28,6 +36,7 @@ def test_the_correct_service_has_no_findings(service):
     [
         ("ignores-task", "test_remind", {"task-fails:createJobs"}, "never read the task"),
         ("reads-once", "test_remind", {"task-unfinished:getAsyncTask", "real-server:task-events-first"}, "only once"),
+        ("unfinished-is-done", "test_remind", {"task-fails:createJobs"}, "did not report the failure"),
         ("unfinished-is-done", "test_remind", {"task-fails-late:createJobs"}, "did not report the failure"),
         ("polls-forever", "test_remind", {"task-fails:createJobs"}, "kept repeating one request"),
         ("no-author", "test_remind", {"real-server:job-creator-required"}, "Send createdBy with each job"),
@@ -41,7 +50,12 @@ def test_the_correct_service_has_no_findings(service):
     ],
 )
 @pytest.mark.slow
-def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug, test, expected, words):
+def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, request, bug, test, expected, words):
+    # By default every task is unfinished at its first read, so a failure need not be late to be missed.
+    if bug in FOUND_WITHOUT_A_SWEEP or "task-fails-late:createJobs" in expected:
+        request.getfixturevalue("documented")
+    if bug == "no-author":
+        request.getfixturevalue("mistakes")
     limit = [f"{SWEEP}-timeout", "5"] if bug == "polls-forever" else []
     result = run_pytest(service, f"suite.py::{test}", SWEEP, "--scheduler0-mock-save", "saved", *limit, BUG=bug)
     assert (result.returncode, causes(result.stdout)) == (1, expected), result.stdout
@@ -72,6 +86,7 @@ def test_a_risk_is_listed_and_does_not_fail_the_run(service, bug, test, cause, w
     assert words in result.stdout
 
 
+@pytest.mark.usefixtures("documented", "mistakes")
 def test_a_profile_file_stands_for_the_real_server(service):
     (service / "profile.json").write_text('{"quirks": {"zero-dates": true}}')
     arguments = ["suite.py::test_remind", SWEEP, "--scheduler0-mock-profile-file", "profile.json"]
@@ -85,6 +100,7 @@ import requests
 
 def schedule(url):
     job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2026-01-02T00:00:00Z"}
+    job["createdBy"] = "app"
     login = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
     for _ in range(2):
         try:

@@ -19,7 +19,7 @@ const { before, describe, test } = require("node:test"), { newWorld } = require(
 const app = require("./app.js"), helper = (plan) => plan.spec;
 async function cancel(world, find) {
   await world.deliverTo(app.handler(find), "/due");
-  await world.call("POST", "jobs", { spec: "0 0 9 * * *" });
+  await world.call("POST", "jobs", { spec: "0 0 9 * * *", startDate: "2026-01-01T09:00:00Z" });
   await app.cancel(world);
   return world.advance("1d");
 }
@@ -53,7 +53,7 @@ import ("testing"; "time"; "scheduler0mock")
 func cancel(t *testing.T, find func(*int) int) {
     world := scheduler0mock.New(t)
     world.DeliverTo(Handler(find), "/due")
-    world.Call("POST", "jobs", map[string]any{"spec": "0 0 9 * * *"}, nil)
+    world.Call("POST", "jobs", map[string]any{"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}, nil)
     Cancel(world.URL)
     world.Advance(24 * time.Hour)
 }

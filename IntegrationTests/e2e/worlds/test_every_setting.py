@@ -86,7 +86,7 @@ def test_from_the_first_import(pytester, monkeypatch, source):
     assert "too late" not in result.stdout.str()
 
 
-def test_a_profile_file_that_conftest_writes_after_a_request_gets_a_warning(no_options,pytester):
+def test_a_profile_file_that_conftest_writes_after_a_request_gets_a_warning(pytester):
     pytester.makeini("[pytest]\nscheduler0_mock_environment = true\nscheduler0_mock_profile_file = late.json")
     pytester.makeconftest(AT_IMPORT + """with open("late.json", "w") as file: file.write('{"profile": "server"}')""")
     pytester.makepyfile("def test_it(scheduler0_mock): assert scheduler0_mock.settings()['profile'] == 'server'")

@@ -87,6 +87,7 @@ def test_each_job_that_fell_due_while_it_was_held_is_named(tmp_path):
     assert [name for name in dates if f'"{name}" fell due' in server.log] == ["first", "second"]
 
 
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_a_spec_that_is_read_differently_is_replanned(tmp_path):
     options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
     with Server(profile="server", **options) as server:
@@ -124,6 +125,7 @@ def test_a_profile_file_that_loses_is_named(tmp_path):
     assert "the setting profile from --profile-file" in server.log
 
 
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_a_held_job_can_be_paused_and_loaded_and_runs_later(tmp_path):
     options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
     with Server(**options) as server:

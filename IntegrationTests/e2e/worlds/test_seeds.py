@@ -139,6 +139,7 @@ def test_the_manual_has_working_examples_and_every_field(world):
             assert [field for field in error.split("one of ")[1].split(", ") if f"`{field}`" not in PAGE] == []
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unused")
 def test_the_control_api_reads_short_dates_and_durations(world):
     assert admin(world, "PUT", "clock", {"mode": "frozen", "now": "2040-06-01"}).ok
     assert admin(world, "POST", "clock/advance", {"by": "7d"}).ok
@@ -162,6 +163,7 @@ def test_the_job_filter_of_the_timeline_is_validated(world):
         assert admin(world, "GET", f"timeline?from=2026-01-01&to=2026-01-02&jobs={jobs}").status_code == status
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_filters_of_the_request_log_are_validated(world):
     assert "did you mean listJobs?" in admin(world, "GET", "requests?operation=list_jobs").json()["warning"]
     for query in ("method=GETS", "method=POST&operation=listJobs"):

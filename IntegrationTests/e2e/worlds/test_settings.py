@@ -113,7 +113,7 @@ def test_a_refused_admin_token_names_the_variable(headers):
         assert "SCHEDULER0_MOCK_TOKEN" in requests.get(f"{server.url}/__admin/jobs", headers=headers).json()["hint"]
 
 
-def test_a_quirk_found_absent_is_not_a_difference(no_options,pytester, program):
+def test_a_quirk_found_absent_is_not_a_difference(pytester, program):
     write(pytester.path / "p.json", {"profile": "server", "apiLevel": "1.0", "quirks": {QUIRK: False}})
     pytester.makepyfile("""
 import pytest, requests

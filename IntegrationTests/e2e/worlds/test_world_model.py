@@ -24,7 +24,8 @@ def step(world, model, saved, rng, name):
     """Applies one random operation to the world and returns the new model."""
     action = rng.choices(["job", "flask", "fault", "advance", "save", "restore", "reset"], [3, 2, 1, 3, 4, 4, 1])[0]
     if action == "job":
-        world.job("30 * * * *", data=name)
+        start = datetime.fromisoformat(NOW) + timedelta(hours=model.hours, minutes=30)
+        world.job("0 30 * * * *", data=name, startDate=start.isoformat())
         return replace(model, jobs=(*model.jobs, name))
     if action == "flask":
         world.flask_job(name, hours=1)

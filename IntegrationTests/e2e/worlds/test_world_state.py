@@ -3,12 +3,14 @@
 import sqlite3
 import threading
 
+import pytest
 import requests
 from support.login import LOGIN
 
 from scheduler0_mock import Server
 
 
+@pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_a_request_without_the_api_prefix_is_logged_in_its_own_world():
     with Server() as server:
         assert requests.get(f"{server.url}/worlds/a/jobs").status_code == 404

@@ -24,7 +24,7 @@ class Server(scheduler0_mock.Server):
     """The shipped launcher with the server's own default API level. It has to stop cleanly."""
 
     def __init__(self, **options):
-        super().__init__(binary=binary(), **{"api_level": None, "profile": "documented", **options})
+        super().__init__(binary=binary(), **{"api_level": None, **options})
 
     def __exit__(self, kind, error, trace):
         code = self.stop()

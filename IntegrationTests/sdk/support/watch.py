@@ -12,8 +12,8 @@ import requests
 from scheduler0 import Client
 
 YEAR_ONE = "0001-01-01"
-#: Set by the tests of the default profile, which has the quirk `zero-dates`.
-allows_year_one = False
+#: The default profile has the quirk `zero-dates`, and the profile `documented` does not.
+allows_year_one = True
 
 
 class Calls:

@@ -80,7 +80,7 @@ func TestUnusedInParallel(t *testing.T) {
 	speak, spoken := make(chan bool), make(chan bool)
 	t.Run("unused", func(t *testing.T) {
 		t.Parallel()
-		scheduler0mock.New(t).Fault("stall", scheduler0mock.Fault{})
+		scheduler0mock.New(t).Sink("orders").Respond(500)
 		close(speak)
 		<-spoken
 	})
@@ -94,5 +94,5 @@ func TestUnusedInParallel(t *testing.T) {
 
 func TestNewFlags(t *testing.T) {
 	flag.CommandLine = flag.NewFlagSet("app", flag.ContinueOnError)
-	scheduler0mock.New(t).Fault("stall", scheduler0mock.Fault{})
+	scheduler0mock.New(t).Sink("orders").Respond(500)
 }

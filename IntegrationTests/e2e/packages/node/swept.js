@@ -16,6 +16,7 @@ test("lists", async (world) => {
 });
 test("cancels", async (world) => {
   await job(world);
+  await world.advance("1s"); // The task that creates the job has ended by then.
   const { data } = await (await listJobs(world)).json();
   for (const { id } of data.jobs ?? []) await world.api("DELETE", `/jobs/${id}`, { deletedBy: "me" });
   assert.equal((await world.advance("1d")).fired, 0);

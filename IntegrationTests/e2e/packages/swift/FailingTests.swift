@@ -67,8 +67,9 @@ struct Outcomes {
     }
 }
 
+/// The start does not match the spec, which is only a warning by default.
 @Test func difference() async throws {
-    try await withWorld { try await $0.schedule("0 9 * * *") }
+    try await withWorld { try await $0.schedule("0 0 10 * * *") }
 }
 
 @Test func forgottenPath() async throws {

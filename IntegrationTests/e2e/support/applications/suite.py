@@ -50,6 +50,8 @@ class TestReports:
         assert scheduler0_mock.advance(days=31).fired == 1
         assert len(scheduler0_mock.requests(method="POST")) == 1
 
+    # With this quirk a repeated DELETE succeeds, so the blind retry would do no harm.
+    @pytest.mark.scheduler0_mock(quirks={"deleted-jobs-readable": False})
     def test_disable(self, scheduler0_mock):
         for job in self.service.ids():
             self.service.delete(job)
