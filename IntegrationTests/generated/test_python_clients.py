@@ -82,7 +82,10 @@ def field_paths(value, path=()):
 
 
 # The faults change nothing in a response without a body.
-@pytest.mark.scheduler0_mock(seed={"extends": "full"}, api_level="1.2", accept_difference="unused")
+# The documents' examples have a partial update of a job, and a prompt for a recurring one.
+@pytest.mark.scheduler0_mock(
+    seed={"extends": "full"}, api_level="1.2",
+    accept_difference=["unused", "update-replaces-job", "cron-seconds-first"])
 @pytest.mark.parametrize("faults", [[], ["precise-dates", "new-field"]], ids=["today", "newer"])
 @pytest.mark.parametrize("generator", CLIENTS)
 @pytest.mark.parametrize("call", CALLS, ids=lambda call: call.operation)

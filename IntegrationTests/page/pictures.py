@@ -37,7 +37,8 @@ def send_example(page):
 
 
 if __name__ == "__main__":
-    server = Server()
+    # The pictures show the documented number of retries.
+    server = Server(profile="documented")
     server.port = 7070
     with server, browser() as chromium:
         furnish(server)

@@ -42,7 +42,10 @@ class World:
         self.call("PUT", "clock", {"mode": "frozen", "now": now})
 
     def job(self, data: str, spec: str, **members):
-        return self.call("POST", "jobs", {"data": data, "spec": spec, "timezone": "UTC", **members})["id"]
+        """Creates a job that starts at its spec's next run. Without a startDate it would run at once."""
+        job = {"data": data, "spec": spec, "timezone": "UTC", **members}
+        parsed = self.call("POST", "sentence", {"text": spec, "timezone": job["timezone"]})
+        return self.call("POST", "jobs", {"startDate": parsed["jobs"][0]["startDate"], **job})["id"]
 
 
 class Server(World):
@@ -50,7 +53,7 @@ class Server(World):
 
     def __init__(self, **options):
         # The API level of `serve`, not that of the installed SDK.
-        self.options = {"api_level": None, "profile": "documented", **options}
+        self.options = {"api_level": None, **options}
         self.port = 0
         self.process = None
 

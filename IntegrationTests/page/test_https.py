@@ -15,7 +15,8 @@ def test_a_browser_that_trusts_the_authority_moves_the_clock(tmp_path):
         trust = ["-A", "-t", "C,,", "-n", "mock", "-i", server.process.ca_file]
         for step in (["-N", "--empty-password"], trust):
             subprocess.run(["certutil", "-d", f"sql:{database}", *step], check=True)
-        server.process.world().call("POST", "jobs", {"data": "tea", "spec": "0 0 9 * * *"})
+        job = {"data": "tea", "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
+        server.process.world().call("POST", "jobs", job)
         arguments = ["--no-sandbox", "--disable-gpu", "--no-proxy-server"]
         environment = {**os.environ, "HOME": str(tmp_path)}
         browser = playwright.chromium.launch(executable_path=CHROMIUM, args=arguments, env=environment)

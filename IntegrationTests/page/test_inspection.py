@@ -28,8 +28,9 @@ OPEN_AND_SEND = """async id => {
 
 
 def create_jobs(world, count):
-    """Hourly jobs. The data of job 1 is {"order": "A-1"}."""
+    """Hourly jobs from 09:00. The data of job 1 is {"order": "A-1"}."""
     job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "0 0 * * * *", "createdBy": "ada"}
+    job["startDate"] = "2026-01-01T09:00:00Z"
     jobs = [{**job, "data": json.dumps({"order": f"A-{number}"})} for number in range(1, count + 1)]
     for first in range(0, count, 100):
         world.call("POST", "/api/v1/jobs", jobs[first : first + 100], KEY)
@@ -140,7 +141,8 @@ class InspectionTests(InBrowser):
         page = self.live("#zone=UTC", **LAPTOP)
         expect(page.locator("#quota")).to_be_hidden()
         page.click("[data-move=P1D]")
-        expect(page.locator("#say")).to_contain_text("Ran 10 runs, the quota stopped 3 jobs")
+        # Jobs stop only after a run that finds the quota at 0, so all three still run at 12:00.
+        expect(page.locator("#say")).to_contain_text("Ran 12 runs, the quota stopped 3 jobs")
         # Whoever comes later sees it too.
         page = self.live("#zone=UTC", **PHONE)
         expect(page.locator("#quota")).to_contain_text("stopped 3 jobs of account 123 on Thu 1 Jan 12:00")

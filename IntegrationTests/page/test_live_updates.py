@@ -65,7 +65,8 @@ class LiveUpdateTests(InBrowser):
         threading.Thread(target=app.serve_forever, daemon=True).start()
         self.addCleanup(app.shutdown)
         url = f"http://127.0.0.1:{app.server_port}"
-        self.world.call("PUT", "/api/v1/executors/456", {"webhookUrl": url, "modifiedBy": "me"}, KEY)
+        executor = {"name": "App", "type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST"}
+        self.world.call("PUT", "/api/v1/executors/456", {**executor, "modifiedBy": "me"}, KEY)
         self.advance()
         page = self.live("#open=delivery-2")
         expect(page.locator("#list")).to_contain_text("Redirect, 200")

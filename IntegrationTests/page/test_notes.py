@@ -66,7 +66,8 @@ class NoteTests(InBrowser):
             page.close()
 
     def test_a_banner_does_not_cover_the_focused_row(self):
-        self.world.call("PUT", "settings", {"executionQuota": 30})
+        # A quota of 29 allows 30 runs.
+        self.world.call("PUT", "settings", {"executionQuota": 29})
         self.world.call("POST", "clock/advance", {"by": "P20D"})
         overlap = """document.activeElement.getBoundingClientRect().bottom
             - document.querySelector("#banners").getBoundingClientRect().top"""
