@@ -54,11 +54,12 @@ def test_exec_reports_an_exhausted_quota_and_the_option_lifts_it(cli, program, s
     assert "2016 runs" in cli("exec", "--execution-quota", "unlimited", *command).stdout
 
 
-def test_a_job_that_was_restarted_and_then_paused_stays_paused(seed):
+@pytest.mark.parametrize("statuses", [["inactive"], ["active", "inactive"]])
+def test_a_job_that_was_paused_after_its_stop_stays_paused(seed, statuses):
     with Server(seed_file=seed, execution_quota=2, **OPTIONS) as server:
         world = server.world()
         assert world.advance(days=1, minutes=1).fired == 3
-        for status in ("active", "inactive"):
+        for status in statuses:
             world.call("PUT", "jobs/1", {"status": status})
         world.call("PUT", "settings", {"executionQuota": 5})
         assert reasons(world) == ["inactive", "inactive"]

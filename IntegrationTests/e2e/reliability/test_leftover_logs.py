@@ -77,6 +77,17 @@ def test_a_database_that_returns_gets_its_log_back(database, tmp_path):
     assert jobs == [{"killed"}] * 2 and "dev.db-wal-aside-1 belongs to this database" in log
 
 
+def test_a_log_without_a_number_is_kept_when_its_database_is_gone(database, tmp_path):
+    """Releases before 0.14.0 wrote such logs."""
+    work(database, "first")
+    with closing(sqlite3.connect(database)) as connection:
+        connection.execute("UPDATE jobs SET data = 'killed'")
+        connection.commit()
+        shutil.copy(f"{database}-wal", tmp_path / "gone.db-wal")
+    log = contents(tmp_path / "gone.db")[1]
+    assert "give the log its old name again" in log and (tmp_path / "gone.db-wal-aside-1").stat().st_size > 0
+
+
 def test_a_log_that_is_copied_with_its_database_is_applied(database, tmp_path):
     work(database, "killed", is_killed=True)
     copy(database, tmp_path / "other.db", ["", "-wal", "-worlds", "-worlds-wal"])

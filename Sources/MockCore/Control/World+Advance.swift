@@ -158,7 +158,8 @@ extension World {
                 "the advance stopped at \(engine.clock.latest): more than \(ActiveDeliveries.maximumRounds) webhooks "
                 + "in a row have each caused another at that instant",
             hint: "a job without a startDate runs at once (first-run-at-once), so a handler that creates one calls "
-                + "itself for ever; give that job a startDate")
+                + "itself for ever; give that job a startDate. The webhooks go on until you correct or stop the handler"
+        )
     }
 
     /// Ends the current advance at the time that it has reached. Webhooks in flight are still settled when they

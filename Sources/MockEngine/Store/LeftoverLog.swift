@@ -28,12 +28,17 @@ struct LeftoverLog {
         let log = "\(file)-wal"
         let aside = SetAsideFiles(path: log)
         let own = Self.reading(file) { $0(Layout.applicationID) }
-        if let numbers = Self.numbers(inLog: log), !numbers.isEmpty, own.map(numbers.contains) != true {
+        // All files of releases before 0.14.0 have the number 0, so their logs can be told apart only from later files.
+        if let numbers = Self.numbers(inLog: log), own.map({ numbers.isEmpty || numbers.contains($0) }) != true {
+            let owner = own == nil ? "a database that is gone" : "another database, or to another state of this one"
+            let remedy =
+                numbers.contains { $0 != 0 }
+                ? "it is taken back when that database returns"
+                : "if that database returns, give the log its old name again before the next start"
             warn(
-                "\(log) has a killed server's last writes to another database, or to another state of this one, so it "
-                    + "is set aside as \(try aside.add()); it is taken back when that database returns")
+                "\(log) has a killed server's last writes to \(owner), so it is set aside as \(try aside.add()); \(remedy)"
+            )
         }
-        // All files of releases before 0.14.0 have the number 0.
         if let own, own != 0, Self.numbers(inLog: log) == nil,
             let found = try aside.all().first(where: { Self.numbers(inLog: $0)?.contains(own) == true })
         {
