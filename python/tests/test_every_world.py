@@ -78,7 +78,7 @@ def test_the_teardown_of_a_session_is_checked(fails):
 @pytest.fixture(scope="session")
 def late(scheduler0_mock_server):
     yield
-    create(scheduler0_mock_server.world("x"), "0 9 * * *")
+    create(scheduler0_mock_server.world("x"), "0 0 8 * * *")
 
 def test_it(late): pass
 """, STRICT, passed=1, errors=1)
@@ -117,9 +117,9 @@ def test_a_difference_after_a_thousand_other_causes_still_fails(fails):
 def test_it(scheduler0_mock):
     for start in range(0, 1100, 10):
         create(scheduler0_mock, **{f"field{number}": 1 for number in range(start, start + 10)})
-    create(scheduler0_mock, "0 9 * * *")
+    create(scheduler0_mock, "0 0 8 * * *")
 """, STRICT)
-    assert "cron-seconds-first: the test passed" in text
+    assert "first-run-at-start-date: the test passed" in text
 
 
 FIVE_FIELDS = HEADER + "def test_it(scheduler0_mock): create(scheduler0_mock, '0 9 * * *')"
