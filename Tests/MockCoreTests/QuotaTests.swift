@@ -89,6 +89,20 @@ import WireJSON
         #expect(try foretold == 1441 && test.advance(by: "P50D")["fired"] == 1441)
     }
 
+    @Test(arguments: [(3, 8, 9), (3, 9, 12), (3, 10, 12), (3, 11, 12), (3, 0, 3), (40, 10, 40)], [true, false])
+    func aDryRunCountsTheRunsThatAreDueTogetherAtTheQuotasEnd(
+        _ row: (jobs: Int, quota: Int64, fired: Int64), isCheckedAfterAttempt: Bool
+    ) throws {
+        let test = try TestWorld {
+            ($0.deliveries, $0.executionQuota) = (.simulated, .runs(row.quota))
+            $0.quirks = ["quota-checked-after-attempt": isCheckedAfterAttempt]
+        }
+        for _ in 0..<row.jobs { test.job(["spec": "0 * * * *", "startDate": "2026-01-01T09:00:00Z"]) }
+        let expected = JSON.int(isCheckedAfterAttempt ? row.fired : row.quota)
+        #expect(test.control("POST", "clock/advance", ["by": "P2D", "dryRun": true]).json["fired"] == expected)
+        #expect(try test.advance(by: "P2D")["fired"] == expected)
+    }
+
     @Test func anAccountCreatedOnThe31stRenewsAtEachMonthsEnd() throws {
         _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2026-01-31T00:00:00Z"])
         let resets = [

@@ -17,12 +17,10 @@ struct Quota {
         let reset =
             try db.first("SELECT next_reset_date FROM accounts WHERE id = ?", [account]) { $0[0] as Instant? } ?? nil
         let isRenewed = !api.quirks.contains(.executionsNeverRenewed)
-        // The run that finds the quota used up still happens.
-        let unpaid: Int64 = api.quirks.contains(.quotaCheckedAfterAttempt) ? 1 : 0
-        func runs(_ count: Int64) -> Int64 { min(count, .max - unpaid) + unpaid }
         return RemainingQuota(
-            id: account, left: runs(try remaining(account: account)),
-            renewal: isRenewed ? try reset.map { ($0, runs(try monthly(account: account))) } : nil)
+            id: account, left: try remaining(account: account),
+            renewal: isRenewed ? try reset.map { ($0, try monthly(account: account)) } : nil,
+            stopsAtZero: !api.quirks.contains(.quotaCheckedAfterAttempt))
     }
 
     /// Reports why the real server would return another count.
@@ -172,14 +170,21 @@ struct RemainingQuota: RunBudget {
     var left: Int64
     /// The next monthly renewal and the quota that it brings, or nil if the quota is never renewed.
     var renewal: (at: Instant, left: Int64)?
+    /// Whether the jobs stop with the last execution. Otherwise they stop after the instant that finds none left.
+    let stopsAtZero: Bool
+    var stoppedAt: Instant?
 
-    /// Counts one run, or returns false if the quota is used up.
-    /// A used-up quota is not renewed here, because its jobs stay inactive.
+    /// Counts one run, or returns false if the jobs have stopped. A renewal does not restart them.
     mutating func pay(at instant: Instant) -> Bool {
-        while left > 0, let next = renewal, next.at <= instant {
+        if stopsAtZero, left == 0 { return false }
+        if let stoppedAt { return instant == stoppedAt }
+        while let next = renewal, next.at <= instant {
             (left, renewal) = (max(left, next.left), (next.at.addingMonth(), next.left))
         }
-        guard left > 0 else { return false }
+        guard left > 0 else {
+            stoppedAt = instant
+            return true
+        }
         left -= 1
         return true
     }
