@@ -2,10 +2,12 @@
 
 import sqlite3
 import threading
+import time
 
 import pytest
 import requests
 from support.login import LOGIN
+from support.receivers import receiver
 
 from scheduler0_mock import Server
 
@@ -57,3 +59,34 @@ def test_a_snapshot_holds_what_quirks_remember():
         assert three_reads() == [(1, False), (2, False), (2, True)]
         assert requests.post(f"{server.url}/__admin/snapshots/s/restore").ok
         assert three_reads() == [(1, False), (2, False), (2, True)]
+
+
+def create_job_that_runs_at_once(world, webhook_url):
+    body = {"name": "app", "type": "webhook_url", "webhookUrl": webhook_url, "webhookMethod": "POST", "createdBy": "me"}
+    executor = requests.post(f"{world.url}/api/v1/executors", json=body, headers=LOGIN).json()["data"]["id"]
+    job = {"projectId": 123, "executorId": executor, "timezone": "UTC", "spec": "@every 1h", "createdBy": "me"}
+    assert requests.post(f"{world.url}/api/v1/jobs", json=[job], headers=LOGIN).status_code == 202
+
+
+@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+@pytest.mark.parametrize("is_in_process", [False, True])
+def test_a_snapshot_has_the_outcome_of_a_webhook_that_was_under_way(scheduler0_mock, cli, tmp_path, is_in_process):
+    calls = []
+    with receiver(lambda request: (calls.append(1), time.sleep(0.2), request.reply())) as app:
+        if is_in_process:
+            scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
+        create_job_that_runs_at_once(scheduler0_mock, app.url)
+        snapshot = scheduler0_mock.snapshot()
+        for hours in (1, 2):
+            scheduler0_mock.advance(hours=1)
+            assert len(calls) == 1 + hours
+            snapshot.restore()
+    (tmp_path / "recording.json").write_text(requests.get(f"{scheduler0_mock.url}/__admin/recording").text)
+    assert cli("replay", str(tmp_path / "recording.json")).returncode == 0
+
+
+def test_a_handler_can_take_a_snapshot_during_an_advance(scheduler0_mock):
+    scheduler0_mock.deliver_to(lambda webhook: scheduler0_mock.snapshot("inside") and None)
+    scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"})
+    assert scheduler0_mock.advance(days=1).failed == 0
+    assert scheduler0_mock.call("GET", "snapshots")["snapshots"] == ["inside"]

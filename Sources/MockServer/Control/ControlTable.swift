@@ -111,7 +111,7 @@ enum ControlTable {
         "getState": .init(.core(StateControl.getState), isRecorded: false),
         "setState": .init(.world(WorldControl.loadState), .replacesState, event: "clock"),
         "listSnapshots": .init(.core(SnapshotControl.listSnapshots)),
-        "saveSnapshot": .init(.core(SnapshotControl.saveSnapshot), event: "clock"),
+        "saveSnapshot": .init(.core(SnapshotControl.saveSnapshot), .takesSnapshot, event: "clock"),
         "forgetSnapshot": .init(.core(SnapshotControl.forgetSnapshot), event: "clock"),
         "restoreSnapshot": .init(.core(SnapshotControl.restoreSnapshot), event: "clock"),
 

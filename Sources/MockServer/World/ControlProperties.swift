@@ -5,7 +5,7 @@ struct ControlProperties: Sendable {
         case readsClock, setsClock, advancesClock, runsJob
         /// Replaces the world's state, which may include its clock.
         case replacesState
-        case resets
+        case resets, takesSnapshot
         case setsForwarding, usesSink
         /// Switches a fault on, or scripts outcomes.
         case asksForTrouble
