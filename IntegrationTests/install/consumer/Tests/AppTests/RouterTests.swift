@@ -11,8 +11,10 @@ typealias OurTypes = (CivilTime.Span, Scheduler0API.Executor, Scheduler0API.Node
 typealias OtherTypes = (any Tracing.Span, any _Concurrency.Executor)
 
 /// Runs the manual's service for a day, with three users whose webhooks are aggregated.
-private func day(secret: String = "hush", variant: String? = nil) async throws -> (statuses: [Int?], users: [String]) {
-    try await withWorld(.init(variant: variant)) { world in
+private func day(
+    secret: String = "hush", _ options: TestWorld.Options = .init()
+) async throws -> (statuses: [Int?], users: [String]) {
+    try await withWorld(options) { world in
         let reminded = Mutex<[String]>([])
         let app = makeApp(scheduler0: world.client(), secret: "hush", now: world.now) { user in
             try await world.mustSucceed("remind")
@@ -34,10 +36,10 @@ private func day(secret: String = "hush", variant: String? = nil) async throws -
 }
 
 @Test func aWrongSecretFailsTheRun() async throws {
-    let (statuses, users) = try await day(secret: "wrong")
+    let (statuses, users) = try await day(secret: "wrong", .init(acceptDifferences: ["webhook-failed"]))
     #expect(Set(statuses) == [401] && users.isEmpty)
 }
 
 @Test func aDeclaredCallFailsBehindTheRouter() async throws {
-    #expect(try await day(variant: "dependency-fails:remind").statuses == [500, 200])
+    #expect(try await day(.init(variant: "dependency-fails:remind")).statuses == [500, 200])
 }
