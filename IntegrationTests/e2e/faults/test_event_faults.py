@@ -66,8 +66,9 @@ def test_early_webhooks_stay_within_the_quota(world, quota):
     world.fault("webhook-early")
     for _ in range(4):
         create(world)
+    create(world, startDate="2026-01-01T00:00:06Z")
     # The quota stops jobs only after an attempt has found it at 0, and by then all runs of that instant have begun.
-    assert len(world.deliveries()) == quota + 1
+    assert [each.job_ids for each in world.deliveries()] == [[1], [2], [3], [4]]
     assert world.advance(hours=1).succeeded == len(world.sink("quickstart").received()) == 4
 
 
