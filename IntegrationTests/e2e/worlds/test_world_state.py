@@ -6,6 +6,7 @@ import time
 
 import pytest
 import requests
+from support.calls import api, executor
 from support.login import LOGIN
 from support.receivers import receiver
 
@@ -61,21 +62,16 @@ def test_a_snapshot_holds_what_quirks_remember():
         assert three_reads() == [(1, False), (2, False), (2, True)]
 
 
-def create_job_that_runs_at_once(world, webhook_url):
-    body = {"name": "app", "type": "webhook_url", "webhookUrl": webhook_url, "webhookMethod": "POST", "createdBy": "me"}
-    executor = requests.post(f"{world.url}/api/v1/executors", json=body, headers=LOGIN).json()["data"]["id"]
-    job = {"projectId": 123, "executorId": executor, "timezone": "UTC", "spec": "@every 1h", "createdBy": "me"}
-    assert requests.post(f"{world.url}/api/v1/jobs", json=[job], headers=LOGIN).status_code == 202
-
-
 @pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
 @pytest.mark.parametrize("is_in_process", [False, True])
 def test_a_snapshot_has_the_outcome_of_a_webhook_that_was_under_way(scheduler0_mock, cli, tmp_path, is_in_process):
     calls = []
+    job = {"projectId": 123, "timezone": "UTC", "spec": "@every 1h", "createdBy": "me"}
     with receiver(lambda request: (calls.append(1), time.sleep(0.2), request.reply())) as app:
         if is_in_process:
             scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
-        create_job_that_runs_at_once(scheduler0_mock, app.url)
+        job["executorId"] = executor(scheduler0_mock, app.url)
+        assert api(scheduler0_mock, "POST", "/api/v1/jobs", [job]).status_code == 202
         snapshot = scheduler0_mock.snapshot()
         for hours in (1, 2):
             scheduler0_mock.advance(hours=1)
