@@ -64,6 +64,16 @@ def test_a_job_that_is_due_at_once_is_sent_early_only_once(world):
 def test_early_webhooks_stay_within_the_quota(world, quota):
     world.load({"extends": "quickstart", "accounts": [{"id": 123, "executionCount": quota}]})
     world.fault("webhook-early")
+    for second in range(5, 9):
+        create(world, startDate=f"2026-01-01T00:00:0{second}Z")
+    assert len(world.deliveries()) == quota + 1
+    assert world.advance(hours=1).succeeded == len(world.sink("quickstart").received()) == quota + 1
+
+
+@pytest.mark.parametrize("quota", [0, 1, 2])
+def test_each_run_of_the_quotas_last_instant_has_an_early_webhook(world, quota):
+    world.load({"extends": "quickstart", "accounts": [{"id": 123, "executionCount": quota}]})
+    world.fault("webhook-early")
     for _ in range(4):
         create(world)
     create(world, startDate="2026-01-01T00:00:06Z")
