@@ -89,7 +89,9 @@ import WireJSON
         #expect(try foretold == 1441 && test.advance(by: "P50D")["fired"] == 1441)
     }
 
-    @Test(arguments: [(3, 8, 9), (3, 9, 12), (3, 10, 12), (3, 11, 12), (3, 0, 3), (40, 10, 40)], [true, false])
+    @Test(
+        arguments: [(3, 8, 9), (3, 9, 12), (3, 10, 12), (3, 11, 12), (3, 0, 3), (40, 10, 40), (2500, 10, 2500)],
+        [true, false])
     func aDryRunCountsTheRunsThatAreDueTogetherAtTheQuotasEnd(
         _ row: (jobs: Int, quota: Int64, fired: Int64), isCheckedAfterAttempt: Bool
     ) throws {

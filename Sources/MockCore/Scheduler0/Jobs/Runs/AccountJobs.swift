@@ -71,10 +71,12 @@ struct AccountJobs {
         let end: Instant?
         /// Whether its next run is planned and has not begun.
         let isWaiting: Bool
+        let dueAt: Instant?
+        let executorID: Int64?
     }
 
     private enum Column: Int, SelectedColumn {
-        case id, isActive, recurs, endDate, isWaiting
+        case id, isActive, recurs, endDate, isWaiting, dueAt, executorID
 
         var sql: String {
             switch self {
@@ -100,7 +102,7 @@ struct AccountJobs {
             let row = row.named(Column.self)
             return Job(
                 id: row[.id], isActive: row[.isActive], recurs: row[.recurs], end: row[.endDate],
-                isWaiting: row[.isWaiting])
+                isWaiting: row[.isWaiting], dueAt: row[.dueAt], executorID: row[.executorID])
         }
     }
 

@@ -17,7 +17,7 @@ struct QuotaStops {
     func stop(account: Int64) throws {
         let now = api.engine.clock.now
         let owned = AccountJobs(api: api, db: db, account: account)
-        let remaining = try owned.notDeactivated()
+        let remaining = try owned.notDeactivated().filter { try !isAboutToFindOut($0) }
         // A job whose last run has begun misses no run, so it does not count as stopped.
         let jobs = try remaining.filter { job in
             try job.isActive && (job.isWaiting || job.recurs && !JobEnds(api: api, db: db).isAwaited(of: job.id))
@@ -33,6 +33,15 @@ struct QuotaStops {
         api.shared.hints.append(
             "the execution quota stopped \(Self.describe((account, Int64(jobs.count), now))); start the server with "
                 + "--execution-quota unlimited, or run 'scheduler0-mock quota unlimited' to restart them now")
+    }
+
+    /// Whether the job is due for an attempt that will find the quota used up, and will then stop it. Such a job goes
+    /// on, so that the result does not depend on how the runs of one instant are divided into batches.
+    private func isAboutToFindOut(_ job: AccountJobs.Job) throws -> Bool {
+        guard api.quirks.contains(.quotaCheckedAfterAttempt), job.isActive, job.isWaiting, let due = job.dueAt else {
+            return false
+        }
+        return try due <= api.engine.clock.now && !Planner(api: api, db: db).isLocal(executor: job.executorID)
     }
 
     /// Makes the stopped jobs of an account active again.
