@@ -3,6 +3,7 @@
 import sqlite3
 import threading
 import time
+from functools import partial
 
 import pytest
 import requests
@@ -62,23 +63,44 @@ def test_a_snapshot_holds_what_quirks_remember():
         assert three_reads() == [(1, False), (2, False), (2, True)]
 
 
+def create_job_that_runs_at_once(world, webhook_url):
+    job = {"projectId": 123, "executorId": executor(world, webhook_url), "timezone": "UTC", "spec": "@every 1h"}
+    assert api(world, "POST", "/api/v1/jobs", [{**job, "createdBy": "me"}]).status_code == 202
+
+
+def copy(world, kind):
+    """Returns a function that loads the copy."""
+    return world.snapshot().restore if kind == "snapshot" else partial(world.load, world.state())
+
+
 @pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+@pytest.mark.parametrize("kind", ["snapshot", "state"])
 @pytest.mark.parametrize("is_in_process", [False, True])
-def test_a_snapshot_has_the_outcome_of_a_webhook_that_was_under_way(scheduler0_mock, cli, tmp_path, is_in_process):
+def test_a_copy_has_the_outcome_of_a_webhook_that_was_under_way(scheduler0_mock, cli, tmp_path, is_in_process, kind):
     calls = []
-    job = {"projectId": 123, "timezone": "UTC", "spec": "@every 1h", "createdBy": "me"}
     with receiver(lambda request: (calls.append(1), time.sleep(0.2), request.reply())) as app:
         if is_in_process:
             scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
-        job["executorId"] = executor(scheduler0_mock, app.url)
-        assert api(scheduler0_mock, "POST", "/api/v1/jobs", [job]).status_code == 202
-        snapshot = scheduler0_mock.snapshot()
+        create_job_that_runs_at_once(scheduler0_mock, app.url)
+        load = copy(scheduler0_mock, kind)
         for hours in (1, 2):
             scheduler0_mock.advance(hours=1)
             assert len(calls) == 1 + hours
-            snapshot.restore()
+            load()
     (tmp_path / "recording.json").write_text(requests.get(f"{scheduler0_mock.url}/__admin/recording").text)
     assert cli("replay", str(tmp_path / "recording.json")).returncode == 0
+
+
+@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+@pytest.mark.parametrize("kind", ["snapshot", "state"])
+def test_a_handler_that_makes_a_copy_responds_in_time(scheduler0_mock, kind):
+    scheduler0_mock.call("PUT", "settings", {"webhookTimeout": "PT3S"})
+    with receiver(lambda request: (copy(scheduler0_mock, kind), request.reply())) as app:
+        create_job_that_runs_at_once(scheduler0_mock, app.url)
+        # The first webhook arrives outside a move of the clock, and the second within one.
+        scheduler0_mock.call("GET", "deliveries?atLeast=1&within=10s")
+        scheduler0_mock.advance(hours=1)
+    assert [row["status"] for row in scheduler0_mock.call("GET", "deliveries")["deliveries"]] == [200, 200]
 
 
 def test_a_handler_can_take_a_snapshot_during_an_advance(scheduler0_mock):
@@ -86,3 +108,14 @@ def test_a_handler_can_take_a_snapshot_during_an_advance(scheduler0_mock):
     scheduler0_mock.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"})
     assert scheduler0_mock.advance(days=1).failed == 0
     assert scheduler0_mock.call("GET", "snapshots")["snapshots"] == ["inside"]
+
+
+@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+def test_a_state_that_is_read_at_once_runs_no_handler(scheduler0_mock):
+    calls = []
+    scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
+    create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
+    assert len(scheduler0_mock.call("GET", "state?atOnce=true")["jobs"]) == 1
+    assert calls == []
+    scheduler0_mock.state()
+    assert calls == [1]

@@ -32,26 +32,20 @@ final class HeldWebhooks {
 
     /// Returns whether the call waits for webhooks. The caller must then lower `waitingCalls` at its end.
     func release(for call: ControlCall, _ properties: ControlProperties, in actor: isolated WorldActor) async -> Bool {
-        let followsWebhooks = mustFollowWebhooks(properties.effect, in: actor)
-        guard properties.movesClock || followsWebhooks || call.parameters.has("atLeast") else { return false }
+        let changesHandler = properties.effect == .setsForwarding && !isEmpty
+        let delaysCopy =
+            properties.effect == .copiesState && !call.parameters.flag("atOnce") && actor.hasWebhooksToAwait
+        guard properties.movesClock || changesHandler || delaysCopy || call.parameters.has("atLeast") else {
+            return false
+        }
         waitingCalls += 1
         if !isEmpty { actor.webhooks.start(in: actor) }
-        // A move begins by waiting for the webhooks.
-        if followsWebhooks {
+        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
+        if changesHandler {
             _ = await actor.moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
         }
+        if delaysCopy { await actor.awaitWebhooks() }
         return true
-    }
-
-    private func mustFollowWebhooks(_ effect: ControlProperties.Effect, in actor: isolated WorldActor) -> Bool {
-        switch effect {
-        // The old handler gets the webhooks that were meant for it.
-        case .setsForwarding: !isEmpty
-        // A restore would repeat a webhook that has no outcome yet. During a move the caller may be the handler itself,
-        // and a replay takes the order from its recording.
-        case .takesSnapshot: actor.turn.world.standsForDeliveries && !actor.moves.isUnderWay && actor.followsClock
-        default: false
-        }
     }
 
     func drop(where isUnwanted: (Delivery.ID) -> Bool) {

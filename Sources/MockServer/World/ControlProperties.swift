@@ -5,7 +5,9 @@ struct ControlProperties: Sendable {
         case readsClock, setsClock, advancesClock, runsJob
         /// Replaces the world's state, which may include its clock.
         case replacesState
-        case resets, takesSnapshot
+        /// Makes a copy of the world that can be loaded later.
+        case copiesState
+        case resets
         case setsForwarding, usesSink
         /// Switches a fault on, or scripts outcomes.
         case asksForTrouble
