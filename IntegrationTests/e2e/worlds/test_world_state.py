@@ -119,3 +119,30 @@ def test_a_state_that_is_read_at_once_runs_no_handler(scheduler0_mock):
     assert calls == []
     scheduler0_mock.state()
     assert calls == [1]
+
+
+@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+def test_a_copy_waits_while_webhooks_keep_ending(scheduler0_mock):
+    calls = []
+    scheduler0_mock.deliver_to(lambda webhook: (calls.append(1), time.sleep(0.9)) and None)
+    for _ in range(4):
+        create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
+    scheduler0_mock.snapshot().restore()
+    scheduler0_mock.advance(minutes=1)
+    assert len(calls) == 4
+
+
+@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+@pytest.mark.parametrize("goes_on", [False, True])
+def test_a_webhook_that_was_held_and_never_sent_is_no_difference_in_a_replay(scheduler0_mock, cli, tmp_path, goes_on):
+    calls = []
+    scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
+    snapshot = scheduler0_mock.snapshot()
+    create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
+    if goes_on:
+        snapshot.restore()
+        create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
+        scheduler0_mock.advance(hours=1)
+    (tmp_path / "recording.json").write_text(requests.get(f"{scheduler0_mock.url}/__admin/recording").text)
+    assert len(calls) == (2 if goes_on else 0)
+    assert cli("replay", str(tmp_path / "recording.json")).returncode == 0

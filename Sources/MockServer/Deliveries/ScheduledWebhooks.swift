@@ -8,6 +8,8 @@ final class ScheduledWebhooks {
     let held = HeldWebhooks()
     /// Whether a move of the clock sends forwarded webhooks one at a time. A replay does as its recording did.
     var takesTurns = true
+    /// The number of deliveries that have ended.
+    private(set) var endedCount = 0
 
     private let clock: WallClock
     private let sinks: SinkLine
@@ -124,6 +126,7 @@ final class ScheduledWebhooks {
         _ delivery: Delivery, _ delivered: Delivered, since start: Duration, in actor: isolated WorldActor
     ) {
         queue.deliveryCompleted(delivery)
+        endedCount += 1
         let number = numbers.finish(delivery.id)
         let world = actor.turn.world
         // A cancelled delivery gets no outcome, so it stays in the database and is sent again at the next start.

@@ -204,17 +204,6 @@ actor WorldActor {
 
     // MARK: Webhooks
 
-    /// Whether the frozen clock stands for webhooks that no move waits for. A replay follows its recording instead.
-    var hasWebhooksToAwait: Bool { world.standsForDeliveries && !moves.isUnderWay && followsClock }
-
-    /// Waits for these webhooks, because loading a copy repeats those that had no outcome when it was made.
-    func awaitWebhooks() async {
-        // The caller may be a webhook's handler, which must still respond in time.
-        let bound = Span.milliseconds(min(2000, (world.webhookTimeout?.milliseconds ?? .max) / 2))
-        let wait = Wait(bound: bound, meanwhile: ControlResponse.done)
-        _ = await resolve(writes: false) { _ in hasWebhooksToAwait ? .wait(wait) : .response(wait.meanwhile) }
-    }
-
     /// The webhook as the middleware wants it to be sent.
     func prepared(_ delivery: Delivery) -> Delivery { hooks.middleware.prepare(delivery, in: turn) }
 
