@@ -34,7 +34,7 @@ final class HeldWebhooks {
     func release(for call: ControlCall, _ properties: ControlProperties, in actor: isolated WorldActor) async -> Bool {
         let changesHandler = properties.effect == .setsForwarding && !isEmpty
         let delaysCopy =
-            properties.effect == .copiesState && !call.parameters.flag("atOnce") && actor.hasWebhooksToAwait
+            properties.effect == .copiesState && !call.parameters.flag("atOnce") && CopyDelay.isNeeded(in: actor)
         guard properties.movesClock || changesHandler || delaysCopy || call.parameters.has("atLeast") else {
             return false
         }
@@ -44,7 +44,7 @@ final class HeldWebhooks {
         if changesHandler {
             _ = await actor.moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
         }
-        if delaysCopy { await actor.awaitWebhooks() }
+        if delaysCopy { await CopyDelay.wait(in: actor) }
         return true
     }
 
