@@ -61,9 +61,8 @@ class World:
             self._login = None
         send = partial(control.call, f"{self.url}/__admin/{path.lstrip('/')}", method, body, self._token, taken)
         receiver = RECEIVERS.get(self.url)
-        may_wait = method != "GET" or "atLeast=" in path or path.lstrip("/").startswith("state") and "atOnce=true" not in path
         try:
-            return receiver.wait(send) if receiver and may_wait else send()
+            return receiver.wait(send) if receiver and (method != "GET" or "atLeast=" in path) else send()
         except ServerError:
             if self._explain:
                 self._explain()

@@ -76,12 +76,13 @@ def copy(world, kind):
 @pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
 @pytest.mark.parametrize("kind", ["snapshot", "state"])
 @pytest.mark.parametrize("is_in_process", [False, True])
-def test_a_copy_has_the_outcome_of_a_webhook_that_was_under_way(scheduler0_mock, cli, tmp_path, is_in_process, kind):
+def test_a_copy_after_an_advance_by_zero_repeats_no_webhook(scheduler0_mock, cli, tmp_path, is_in_process, kind):
     calls = []
     with receiver(lambda request: (calls.append(1), time.sleep(0.2), request.reply())) as app:
         if is_in_process:
             scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
         create_job_that_runs_at_once(scheduler0_mock, app.url)
+        scheduler0_mock.advance("0s")
         load = copy(scheduler0_mock, kind)
         for hours in (1, 2):
             scheduler0_mock.advance(hours=1)
@@ -111,25 +112,17 @@ def test_a_handler_can_take_a_snapshot_during_an_advance(scheduler0_mock):
 
 
 @pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
-def test_a_state_that_is_read_at_once_runs_no_handler(scheduler0_mock):
+@pytest.mark.parametrize("kind", ["snapshot", "state"])
+def test_a_copy_sends_no_webhook_and_each_load_goes_on_as_the_world_did(scheduler0_mock, kind):
     calls = []
     scheduler0_mock.deliver_to(lambda webhook: calls.append(1))
     create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
-    assert len(scheduler0_mock.call("GET", "state?atOnce=true")["jobs"]) == 1
+    load = copy(scheduler0_mock, kind)
     assert calls == []
-    scheduler0_mock.state()
-    assert calls == [1]
-
-
-@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
-def test_a_copy_waits_while_webhooks_keep_ending(scheduler0_mock):
-    calls = []
-    scheduler0_mock.deliver_to(lambda webhook: (calls.append(1), time.sleep(0.9)) and None)
-    for _ in range(4):
-        create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
-    scheduler0_mock.snapshot().restore()
-    scheduler0_mock.advance(minutes=1)
-    assert len(calls) == 4
+    for passes in (1, 2, 3):
+        scheduler0_mock.advance(hours=1)
+        assert len(calls) == 2 * passes
+        load()
 
 
 @pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
@@ -145,4 +138,15 @@ def test_a_webhook_that_was_held_and_never_sent_is_no_difference_in_a_replay(sch
         scheduler0_mock.advance(hours=1)
     (tmp_path / "recording.json").write_text(requests.get(f"{scheduler0_mock.url}/__admin/recording").text)
     assert len(calls) == (2 if goes_on else 0)
+    assert cli("replay", str(tmp_path / "recording.json")).returncode == 0
+
+
+@pytest.mark.scheduler0_mock(accept_difference="first-run-at-once")
+def test_a_replay_ends_a_hold_where_its_recording_does(scheduler0_mock, cli, tmp_path):
+    called = threading.Event()
+    scheduler0_mock.deliver_to(lambda webhook: called.set())
+    create_job_that_runs_at_once(scheduler0_mock, "http://app.example/hook")
+    assert called.wait(10)
+    scheduler0_mock.advance(hours=1)
+    (tmp_path / "recording.json").write_text(requests.get(f"{scheduler0_mock.url}/__admin/recording").text)
     assert cli("replay", str(tmp_path / "recording.json")).returncode == 0

@@ -19,10 +19,6 @@ package struct Wait: Sendable {
     package var retry: Span?
     /// The response to send if the wait times out or the caller cannot wait.
     package let meanwhile: HTTPResponse
-
-    package init(bound: Span, retry: Span? = nil, meanwhile: HTTPResponse) {
-        (self.bound, self.retry, self.meanwhile) = (bound, retry, meanwhile)
-    }
 }
 
 /// A webhook that must be sent before its request has a response.

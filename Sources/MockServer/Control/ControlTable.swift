@@ -108,10 +108,10 @@ enum ControlTable {
         "getSettings": .init(.core(SettingsControl.getSettings)),
         "setSettings": .init(.core(SettingsControl.setSettings), loadsSeed: false, event: "clock"),
         "listResources": .init(.turn(ResourceList.list), isRecorded: false),
-        "getState": .init(.core(StateControl.getState), .copiesState, isRecorded: false),
+        "getState": .init(.core(StateControl.getState), isRecorded: false),
         "setState": .init(.world(WorldControl.loadState), .replacesState, event: "clock"),
         "listSnapshots": .init(.core(SnapshotControl.listSnapshots)),
-        "saveSnapshot": .init(.core(SnapshotControl.saveSnapshot), .copiesState, event: "clock"),
+        "saveSnapshot": .init(.core(SnapshotControl.saveSnapshot), event: "clock"),
         "forgetSnapshot": .init(.core(SnapshotControl.forgetSnapshot), event: "clock"),
         "restoreSnapshot": .init(.core(SnapshotControl.restoreSnapshot), event: "clock"),
 

@@ -19,7 +19,7 @@ final class HeldWebhooks {
     func pass(_ launched: [Delivery], holds: Bool, in actor: isolated WorldActor) -> [Delivery] {
         guard waitingCalls == 0, holds || !held.isEmpty else { return held.isEmpty ? launched : take() + launched }
         held += launched.filter(\.isInProcess)
-        if !held.isEmpty, timer == nil {
+        if !held.isEmpty, timer == nil, actor.followsClock {
             timer = Task {
                 try await Task.sleep(for: Self.longestHold)
                 try Task.checkCancellation()
@@ -33,19 +33,19 @@ final class HeldWebhooks {
     /// Returns whether the call waits for webhooks. The caller must then lower `waitingCalls` at its end.
     func release(for call: ControlCall, _ properties: ControlProperties, in actor: isolated WorldActor) async -> Bool {
         let changesHandler = properties.effect == .setsForwarding && !isEmpty
-        let delaysCopy =
-            properties.effect == .copiesState && !call.parameters.flag("atOnce") && CopyDelay.isNeeded(in: actor)
-        guard properties.movesClock || changesHandler || delaysCopy || call.parameters.has("atLeast") else {
-            return false
-        }
+        guard properties.movesClock || changesHandler || call.parameters.has("atLeast") else { return false }
         waitingCalls += 1
         if !isEmpty { actor.webhooks.start(in: actor) }
         // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
         if changesHandler {
             _ = await actor.moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
         }
-        if delaysCopy { await CopyDelay.wait(in: actor) }
         return true
+    }
+
+    /// Ends the hold if this webhook is part of it. A replay has no timer, and calls this when its recording says so.
+    func release(_ id: Delivery.ID, in actor: isolated WorldActor) {
+        if held.contains(where: { $0.id == id }) { actor.webhooks.start(take(), in: actor) }
     }
 
     func drop(where isUnwanted: (Delivery.ID) -> Bool) {

@@ -8,8 +8,6 @@ final class ScheduledWebhooks {
     let held = HeldWebhooks()
     /// Whether a move of the clock sends forwarded webhooks one at a time. A replay does as its recording did.
     var takesTurns = true
-    /// The number of deliveries that have ended.
-    private(set) var endedCount = 0
 
     private let clock: WallClock
     private let sinks: SinkLine
@@ -49,7 +47,7 @@ final class ScheduledWebhooks {
         // The request that has launched them must be finished first, because what follows it reads the world.
         if queued.count < launched.count, !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
         // What a running handler causes follows it at once.
-        let holds = !queued.isEmpty && world.isClockFrozen && actor.followsClock && !queue.isTurnTaken
+        let holds = !queued.isEmpty && world.isClockFrozen && !queue.isTurnTaken
         start(held.pass(queued, holds: holds, in: actor), in: actor)
     }
 
@@ -126,7 +124,6 @@ final class ScheduledWebhooks {
         _ delivery: Delivery, _ delivered: Delivered, since start: Duration, in actor: isolated WorldActor
     ) {
         queue.deliveryCompleted(delivery)
-        endedCount += 1
         let number = numbers.finish(delivery.id)
         let world = actor.turn.world
         // A cancelled delivery gets no outcome, so it stays in the database and is sent again at the next start.

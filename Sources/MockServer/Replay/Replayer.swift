@@ -65,7 +65,7 @@ struct Replayer {
         await wait(actor) { $0.isAtRest(actor) }
         // A recording that ends with a webhook's response may have been saved just before the next one was sent.
         if last == .max, requests.isEmpty, let end = events.last, !recording.steps[end.index].action.isWebhook {
-            _ = failUnrecordedWebhooks(actor, atEnd: true)
+            _ = failUnrecordedWebhooks()
         }
         if actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
         world.sweep.endRun(in: actor.turn)
@@ -112,8 +112,11 @@ struct Replayer {
     {
         if !actor.turn.world.isClockFrozen { tick(actor) }
         repeat {
-            await wait(actor) { $0.client.body(ofWaiting: id) != nil }
-        } while client.body(ofWaiting: id) == nil && failUnrecordedWebhooks(actor)
+            await wait(actor) {
+                actor.webhooks.held.release(id, in: actor)
+                return $0.client.body(ofWaiting: id) != nil
+            }
+        } while client.body(ofWaiting: id) == nil && failUnrecordedWebhooks()
         guard let sent = client.body(ofWaiting: id) else { return verdict.add("the webhook was not sent", at: index) }
         openWebhooks[id] = index
         verdict.compare(index, recorded: body, replayed: sent)
@@ -142,7 +145,7 @@ struct Replayer {
             latest = index
             repeat {
                 await wait(actor, endsAtRest: !task.isCancelled) { _ in pending.isDone }
-            } while !pending.isDone && failUnrecordedWebhooks(actor, evenComing: true)
+            } while !pending.isDone && failUnrecordedWebhooks(evenComing: true)
             if !pending.isDone {
                 // What is left to wait for is a worker, or the end of the time for which an early webhook holds it.
                 if target == .control { task.cancel() }
@@ -156,21 +159,13 @@ struct Replayer {
 
     /// Lists and fails the waiting webhooks that have no step, and returns whether there were any.
     ///
-    /// A run's webhook for a test's handler may have been held back until the world dropped it or the recording ended.
-    /// Nothing needs its outcome then, so it is no difference.
-    ///
     /// - Parameter evenComing: Whether a webhook is unrecorded even if a later step has its ID.
-    private mutating func failUnrecordedWebhooks(
-        _ actor: isolated WorldActor, evenComing: Bool = false, atEnd: Bool = false
-    ) -> Bool {
+    private mutating func failUnrecordedWebhooks(evenComing: Bool = false) -> Bool {
         let unrecorded = client.waiting.filter {
             openWebhooks[$0.id] == nil && (evenComing || comingWebhooks[$0.id, default: 0] == 0)
         }
         for webhook in unrecorded {
-            let wasHeld = webhook.isInProcess && webhook.id > 0 && (atEnd || !actor.turn.world.awaits(webhook.id))
-            if !wasHeld {
-                verdict.add("a webhook to \(webhook.url) at \(webhook.cause.at) was not recorded", at: latest)
-            }
+            verdict.add("a webhook to \(webhook.url) at \(webhook.cause.at) was not recorded", at: latest)
             client.complete(webhook.id, with: ReplayClient.notSent)
         }
         return !unrecorded.isEmpty

@@ -5,8 +5,6 @@ struct ControlProperties: Sendable {
         case readsClock, setsClock, advancesClock, runsJob
         /// Replaces the world's state, which may include its clock.
         case replacesState
-        /// Makes a copy of the world that can be loaded later.
-        case copiesState
         case resets
         case setsForwarding, usesSink
         /// Switches a fault on, or scripts outcomes.

@@ -21,9 +21,8 @@ class CopiedState(dict[str, Any]):
 
 
 def copy_of(world: World) -> CopiedState:
-    """Returns the world's state without its clock and settings. It runs no handler of `deliver_to`."""
-    state = world.call("GET", "state?atOnce=true")
-    return CopiedState({key: value for key, value in state.items() if key not in ("clock", "settings")})
+    """Returns the world's state without its clock and settings."""
+    return CopiedState({key: value for key, value in world.state().items() if key not in ("clock", "settings")})
 
 
 class Writes:
@@ -53,7 +52,7 @@ class RunWorld:
         self.is_aliased = False
         self._writes = Writes(world)
         self._state: Optional[dict[str, Any]] = None
-        self._seeded_jobs = _job_ids(copy_of(world))
+        self._seeded_jobs = _job_ids(world.state())
 
     def state(self) -> Optional[dict[str, Any]]:
         """Returns the state without its clock and settings, or None if the application has changed nothing."""

@@ -123,7 +123,7 @@ class SharedWorlds:
             return
         with suppress(MockError):  # Its server has ended, or has no control API.
             if not run:
-                self._traced.append((world, world.call("GET", "state?atOnce=true")))
+                self._traced.append((world, world.call("GET", "state")))
                 world.call("PUT", "sweep", {})
                 return
             if run.restores_worlds and (state := item.stash.get(SHARED, {}).get(world.url)):
