@@ -148,3 +148,20 @@ def test_a_host_that_a_tests_own_server_refuses_is_named_without_strict_mode(pyt
     """)
     result = pytester.run(sys.executable, "-m", "pytest")
     assert result.ret == 0 and "shop.invalid" in result.stdout.str()
+
+
+def test_a_webhook_that_the_end_of_its_test_cuts_off_has_not_failed(pytester):
+    pytester.makepyfile("""
+        import pytest
+        from scheduler0.types import JobRequestBody
+
+        @pytest.mark.parametrize("turn", range(20))
+        def test_it(scheduler0_mock, turn):
+            scheduler0_mock.deliver_to(lambda webhook: None)
+            job = JobRequestBody(project_id=123, executor_id=456, timezone="UTC", created_by="me", spec="@every 1h")
+            scheduler0_mock.client().batch_create_jobs([job] * 10)
+            scheduler0_mock.deliveries(at_least=1)
+    """)
+    result = pytester.runpytest_subprocess()
+    result.assert_outcomes(passed=20)
+    assert "webhook-failed" not in result.stdout.str()

@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 
 from ..errors import MockError
-from ..forwarding import close_receiver
+from ..forwarding import RECEIVERS, close_receiver
 from ..server import Server, is_ours
 from ..world import World
 from . import markers, run_report
@@ -125,10 +125,12 @@ class WorldsOfTest:
 
     def _delete(self, own: OwnWorld, keep: bool) -> None:
         """Deletes a world, or with `keep` only ends its test, and adds its report to the run's."""
-        close_receiver(own.world.url)
         start = partial(self.verdict.start_end, own, keep)
         is_strict = any(each.is_strict for each in [own, *self._worlds.values()])
-        if self.next_test.overlap and not is_strict:
-            self.next_test.overlap.delete(start)
-        else:
+        if self.next_test.overlap and not is_strict and own.world.url not in RECEIVERS:
+            return self.next_test.overlap.delete(start)
+        try:
             self.verdict.add_report(own.saved_report or start()())
+        finally:
+            # If the receiver closed first, the webhooks that are still under way would be reported as failed.
+            close_receiver(own.world.url)
