@@ -108,10 +108,10 @@ class Ending {
         this.#keptReport = await this.#collect(await this.#verdict("unfinished", true));
       }
     } finally {
-      this.#handlers.close();
       if (verdict?.failed || this.#lastPrinted) failed = true;
       const outcome = failed === undefined ? "" : `&failed=${Boolean(failed)}`;
-      await this.#world.call("DELETE", `test?keep=${verdict?.keep ?? false}${outcome}`);
+      const path = `test?keep=${verdict?.keep ?? false}${outcome}`;
+      await this.#handlers.closeAfter(() => this.#world.call("DELETE", path));
     }
   }
 

@@ -38,9 +38,17 @@ class Handlers {
     return `http://127.0.0.1:${server.address().port}`;
   }
 
-  close() {
+  /**
+   * If the handlers closed first, the webhooks that are still under way would be reported as failed.
+   * @param {() => Promise<unknown>} endWorld
+   */
+  async closeAfter(endWorld) {
     this.#sweep.close();
-    for (const server of this.#servers.splice(0)) server.close().closeAllConnections();
+    try {
+      await endWorld();
+    } finally {
+      for (const server of this.#servers.splice(0)) server.close().closeAllConnections();
+    }
   }
 
   /**

@@ -244,3 +244,22 @@ def test_a_missing_token_names_its_variable(project):
     with Server(admin_token="t0ken") as server:
         _, output = run(project, "node", "--eval", script, SCHEDULER0_MOCK_URL=server.url)
     assert "SCHEDULER0_MOCK_TOKEN" in output
+
+
+ENDS_WITH_WEBHOOKS_UNDER_WAY = """
+const test = require("node:test"), { withWorld } = require("scheduler0-mock");
+const job = { projectId: 123, executorId: 456, createdBy: "me", timezone: "UTC", spec: "@every 1h" };
+for (let turn = 0; turn < 10; turn++) {
+  test(`turn ${turn}`, () => withWorld(async (world) => {
+    await world.deliverTo((request, response) => setTimeout(() => response.end(), 50), "/hook");
+    await world.api("POST", "/jobs", Array(10).fill(job));
+    await world.deliveries({ atLeast: 1, within: "10s" });
+  }));
+}
+"""
+
+
+def test_a_webhook_that_the_end_of_its_test_cuts_off_has_not_failed(project):
+    (project / "cut-off.test.js").write_text(ENDS_WITH_WEBHOOKS_UNDER_WAY)
+    output = succeed(project, "scheduler0-mock", "exec", "--", "node", "--test", "cut-off.test.js")
+    assert "first-run-at-once" in output and "webhook-failed" not in output, output
