@@ -17,7 +17,7 @@ import (
 const (
 	startLimit = 15 * time.Second
 	// The program must have the minor version of this package.
-	minorVersion  = "0.14"
+	minorVersion  = "0.15"
 	hostsVariable = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 )
 

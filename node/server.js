@@ -11,7 +11,7 @@ const { spawn } = childProcess;
 
 const START_LIMIT_MS = 15_000;
 // The program must have the minor version of this package.
-const MINOR_VERSION = "0.14";
+const MINOR_VERSION = "0.15";
 const HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS";
 
 /** @typedef {{ url: string, headers: Record<string, string>, isOurs: boolean }} Server */

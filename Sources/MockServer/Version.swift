@@ -1,5 +1,5 @@
 /// The version that `--version` and `GET /__admin/health` report.
-public let mockServerVersion = "0.14.0"
+public let mockServerVersion = "0.15.0"
 
 /// Returns why a client of this release cannot use a server, or nil if both have the same minor version.
 package func versionProblem(ofServer server: String, _ version: String, for client: String) -> String? {

@@ -95,6 +95,7 @@ struct HealthyServerTests {
     private static func expectEveryReleasedTitleToHaveASuccessor(in report: Report) throws {
         let releases = [
             "48bf352", "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "cceba55", "3c58861", "c9c277f",
+            "c5d90d6",
         ]
         let titles = try releases.flatMap { release in
             let file = URL(fileURLWithPath: #filePath).appendingPathComponent(

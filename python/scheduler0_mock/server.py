@@ -25,7 +25,7 @@ __tracebackhide__ = True
 START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
 #: The program must have the minor version of this package.
-MINOR_VERSION = "0.14"
+MINOR_VERSION = "0.15"
 FAULTS_VARIABLE = "SCHEDULER0_MOCK_FAULTS"
 _HOSTS_VARIABLE = "SCHEDULER0_MOCK_WEBHOOK_HOSTS"
 

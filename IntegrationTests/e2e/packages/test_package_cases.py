@@ -144,7 +144,7 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
     assert output.count("warning: SCHEDULER0_MOCK_") == sum(text.startswith("SCHEDULER0_") for text in prints), output
 
 
-@pytest.mark.parametrize("version", ["0.13.0", "0.140.0"])
+@pytest.mark.parametrize("version", ["0.14.0", "0.150.0"])
 def test_a_server_of_another_minor_version_is_refused(driver, cli, version):
     own = cli("--version").stdout.rpartition(".")[0]
     health = json.dumps({"status": "ok", "version": version, "uptimeSeconds": 0}).encode()

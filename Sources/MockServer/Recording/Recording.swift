@@ -44,7 +44,7 @@ package struct Recording: Sendable {
     }
 
     /// Raise it once for each release that changes a recorded response, a webhook or a prompt's result.
-    package static let revision = 17
+    package static let revision = 18
 
     /// The revision of the program that made the recording.
     package internal(set) var revision = Recording.revision
