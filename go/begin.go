@@ -96,7 +96,7 @@ func mockVariables() map[string]string {
 	variables := map[string]string{}
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
-		if strings.HasPrefix(name, "SCHEDULER0_MOCK_") || name == "SCHEDULER0_EXEC" {
+		if strings.HasPrefix(name, "SCHEDULER0_MOCK_") || name == "SCHEDULER0_EXEC" || name == "SCHEDULER0_BASE_URL" {
 			variables[name] = value
 		}
 	}

@@ -17,9 +17,11 @@ func logVariables() {
 		"URL", "TOKEN", "BINARY", "SAVE", "PROFILE", "PROFILE_FILE", "EXECUTION_QUOTA", "WEBHOOK_TIMEOUT",
 		"STRICT", "FAIL_ON_IGNORED", "FAIL_ON_HAZARDS", "FAIL_ON_UNUSED", "ACCEPT_DIFFERENCE", "API", "WEBHOOK_HOSTS", "FAULTS",
 		"FLASK_PREFIX", "FLASK_TIMEZONE", "FLASK_AUTH", "FLASK_JOB_DEFAULTS", "FLASK_JOB_STORES", "FLASK_EXECUTORS",
+		"KEEP_VARIABLES",
 	} {
 		os.Getenv("SCHEDULER0_MOCK_" + name)
 	}
+	os.Getenv("SCHEDULER0_BASE_URL")
 }
 
 // readInput reads a file that the result depends on. `go test` notices changes only inside the module.

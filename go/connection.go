@@ -15,12 +15,15 @@ type connection struct {
 	*net.TCPConn
 	hasResponded atomic.Bool
 	isHandling   atomic.Bool
+	// isSuccess says whether the response that has begun has a status below 400.
+	isSuccess atomic.Bool
 }
 
 // accept tells the server that a handler is about to run. If a connection that the server has kept closes before that,
 // the server sends the webhook again.
 func (c *connection) accept() error {
 	c.hasResponded.Store(false)
+	c.isSuccess.Store(false)
 	c.isHandling.Store(true)
 	_, err := io.WriteString(c.TCPConn, "HTTP/1.1 102 Processing\r\n\r\n")
 	return err
@@ -33,6 +36,7 @@ func (c *connection) Write(content []byte) (int, error) {
 	if isInterim || c.hasResponded.Swap(true) || !c.isHandling.Load() {
 		return c.TCPConn.Write(content)
 	}
+	c.isSuccess.Store(bytes.Compare(content, []byte("HTTP/1.1 4")) < 0)
 	if _, err := c.TCPConn.Write(bytes.Replace(content, []byte("\r\n"), []byte("\r\nConnection: close\r\n"), 1)); err != nil {
 		return 0, err
 	}

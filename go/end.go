@@ -63,6 +63,9 @@ func (w *World) end(result outcome) {
 // judge asks for the server's verdict and reports it to t.
 func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdict, err error) {
 	t.Helper()
+	if result == passed {
+		w.handlers.awaitResponded()
+	}
 	handlerErrors := w.handlers.errors()
 	err = w.control("POST", "test/verdict", object{
 		"outcome": result, "continues": continues, "handlerErrors": handlerErrors,

@@ -33,7 +33,9 @@ func (w *World) DeliverWithSecret(handler http.Handler, path, secret string) {
 	if w.isSwept {
 		handler = w.watched(handler)
 	}
-	url, err := w.handlers.serve(handler)
+	url, err := w.handlers.serve(handler, func(message string) {
+		_ = w.control("POST", "test/handler-error", object{"message": message}, nil) // The world may have ended.
+	})
 	if err != nil {
 		w.fail(err)
 	}
@@ -45,9 +47,14 @@ func (w *World) DeliverWithSecret(handler http.Handler, path, secret string) {
 type handlers struct {
 	lock    sync.Mutex
 	servers []*http.Server
-	// running has the path of each webhook that is being handled, by its goroutine.
-	running  map[string]string
+	// running has each webhook that is being handled, by its goroutine.
+	running  map[string]handling
 	failures []handlerError
+}
+
+type handling struct {
+	path       string
+	connection *connection
 }
 
 // handlerError is the first failure at one place in the source, and the number of all failures there.
@@ -57,19 +64,20 @@ type handlerError struct {
 	place string
 }
 
-func (h *handlers) serve(handler http.Handler) (url string, err error) {
+// serve calls report with a panic that the webhook's response does not show.
+func (h *handlers) serve(handler http.Handler, report func(string)) (url string, err error) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return "", err
 	}
 	server := &http.Server{Handler: http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
-		h.call(handler, response, request)
+		h.call(handler, report, response, request)
 	})}
 	server.ConnContext = withConnection
 	h.lock.Lock()
 	defer h.lock.Unlock()
 	if h.running == nil {
-		h.running = map[string]string{}
+		h.running = map[string]handling{}
 	}
 	h.servers = append(h.servers, server)
 	go func() { _ = server.Serve(connectionListener{listener}) }()
@@ -77,7 +85,7 @@ func (h *handlers) serve(handler http.Handler) (url string, err error) {
 }
 
 // call runs the handler. Every webhook passes through here.
-func (h *handlers) call(handler http.Handler, response http.ResponseWriter, request *http.Request) {
+func (h *handlers) call(handler http.Handler, report func(string), response http.ResponseWriter, request *http.Request) {
 	goroutine, path, hasReturned := currentGoroutine(), request.URL.Path, false
 	connection := connectionOf(request)
 	if connection.accept() != nil {
@@ -87,13 +95,17 @@ func (h *handlers) call(handler http.Handler, response http.ResponseWriter, requ
 	// The handler sees the headers that a server at a URL gets.
 	request.Header.Set("Connection", "close")
 	h.lock.Lock()
-	h.running[goroutine] = path
+	h.running[goroutine] = handling{path, connection}
 	h.lock.Unlock()
 	defer func() {
+		problem := recover()
+		if problem != nil && connection.isSuccess.Load() {
+			report(shortened(fmt.Sprint("panic: ", problem)))
+		}
 		h.lock.Lock()
 		defer h.lock.Unlock()
 		delete(h.running, goroutine)
-		if problem := recover(); problem != nil {
+		if problem != nil {
 			h.failures = withFailure(h.failures, path, fmt.Sprint("panicked: ", problem), string(debug.Stack()))
 			header := http.Header{"X-Mock-Handler": {describePanic(problem)}}
 			connection.respondWithError(header, fmt.Sprintln("panic:", problem))
@@ -113,12 +125,16 @@ func withFailure(failures []handlerError, path, what, stack string) []handlerErr
 			return failures
 		}
 	}
-	// The server limits the size of a verdict's request.
+	return append(failures, handlerError{fmt.Sprintf("the handler of %s %s\n%s", path, shortened(what), stack), 1, place})
+}
+
+// shortened keeps a message within the server's limit on the size of a request.
+func shortened(message string) string {
 	const longest = 4000
-	if len(what) > longest {
-		what = what[:longest] + "…"
+	if len(message) > longest {
+		return message[:longest] + "…"
 	}
-	return append(failures, handlerError{fmt.Sprintf("the handler of %s %s\n%s", path, what, stack), 1, place})
+	return message
 }
 
 // errors returns the failures so far, and where each running handler is.
@@ -126,8 +142,8 @@ func (h *handlers) errors() []handlerError {
 	h.lock.Lock()
 	defer h.lock.Unlock()
 	all := append([]handlerError{}, h.failures...)
-	for goroutine, path := range h.running {
-		all = withFailure(all, path, "has not returned", stackOf(goroutine))
+	for goroutine, each := range h.running {
+		all = withFailure(all, each.path, "has not returned", stackOf(goroutine))
 	}
 	return all
 }
@@ -139,13 +155,27 @@ func (h *handlers) close() {
 		_ = server.Close()
 	}
 	h.lock.Unlock()
-	for began := time.Now(); h.isBusy() && time.Since(began) < handlerGrace; {
+	h.await(func(handling) bool { return true })
+}
+
+// awaitResponded waits for the handlers that work on after a successful response, because they may still panic.
+func (h *handlers) awaitResponded() {
+	h.await(func(each handling) bool { return each.connection.isSuccess.Load() })
+}
+
+func (h *handlers) await(counts func(handling) bool) {
+	for began := time.Now(); h.isBusy(counts) && time.Since(began) < handlerGrace; {
 		time.Sleep(time.Millisecond)
 	}
 }
 
-func (h *handlers) isBusy() bool {
+func (h *handlers) isBusy(counts func(handling) bool) bool {
 	h.lock.Lock()
 	defer h.lock.Unlock()
-	return len(h.running) > 0
+	for _, each := range h.running {
+		if counts(each) {
+			return true
+		}
+	}
+	return false
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 )
 
@@ -29,6 +30,10 @@ func TestAPanicFailsTheWebhookUnlessTheResponseWasFlushed(t *testing.T) {
 			w.Advance(3 * day)
 			sent := w.Deliveries()
 			equal(t, []int{sent[0].Status, sent[1].Status, sent[2].Status}, []int{200, each.status, 200})
+			w.handlers.awaitResponded()
+			var report struct{ Findings []struct{ Sentence string } }
+			w.Call("GET", "test", nil, &report)
+			equal(t, strings.Contains(fmt.Sprint(report), "was a success: panic: no tea"), each.status == 200)
 		})
 	}
 }

@@ -2,6 +2,7 @@
 "use strict";
 const { readFile } = require("node:fs/promises");
 const process = require("node:process");
+const { syncTime } = require("./following.js");
 const { Handlers } = require("./handlers.js");
 const { worldName } = require("./names.js");
 const { findServer, ofProcess } = require("./server.js");
@@ -10,14 +11,16 @@ const { date, duration, withHTTPHeaders, World } = require("./world.js");
 
 const OPTIONS = [
   "seed", "now", "clock", "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "faults",
-  "strict", "acceptDifferences", "variant", "accept", "name", "leaseTtl",
+  "strict", "acceptDifferences", "variant", "accept", "name", "leaseTtl", "syncTime",
   "flaskPrefix", "flaskTimezone", "flaskAuth", "flaskJobDefaults", "flaskJobStores", "flaskExecutors",
 ];
 
 /**
  * @param {import("./names.js").Identity} test
  * @param {import("./index.d.ts").Options} options
- * @returns {Promise<{ world: World, handlers: Handlers, sweep: SweepFacts, hasChecks: boolean }>}
+ * @returns {Promise<{
+ *   world: World, handlers: Handlers, sweep: SweepFacts, restoreTime: () => void, hasChecks: boolean,
+ * }>}
  */
 async function begin(test, options) {
   const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
@@ -27,7 +30,8 @@ async function begin(test, options) {
   const server = await findServer();
   const url = `${server.url}/worlds/${worldName(test.name ?? test.place, server)}`;
   const sweep = new SweepFacts(url, server.headers, Boolean(options.variant || process.env.SCHEDULER0_SWEEP));
-  const handlers = new Handlers(sweep), world = new World(url, server.headers, handlers, sweep);
+  const handlers = new Handlers(sweep, (message) => world.call("POST", "test/handler-error", { message }));
+  const world = new World(url, server.headers, handlers, sweep);
   world.reset = async () => {
     await world.call("POST", "reset");
     await setUp(world, test, options);
@@ -37,7 +41,8 @@ async function begin(test, options) {
     const { login, warnings, rules } = await setUp(world, test, options);
     for (const [name, value] of Object.entries(login)) world[name] = `${value ?? ""}`;
     for (const warning of warnings) warn(warning);
-    return { world, handlers, sweep, hasChecks: rules.length > 0 || Boolean(options.variant) };
+    const restoreTime = options.syncTime ? await syncTime(url) : () => {};
+    return { world, handlers, sweep, restoreTime, hasChecks: rules.length > 0 || Boolean(options.variant) };
   } catch (error) {
     await world.call("DELETE", "test?failed=true").catch(() => {}); // The world may not exist.
     throw error;
@@ -50,7 +55,7 @@ async function begin(test, options) {
  * @param {import("./index.d.ts").Options} options
  */
 async function setUp(world, test, { seed, now, webhookTimeout, leaseTtl, acceptDifferences, ...options }) {
-  const variables = Object.entries(process.env).filter(([name]) => /^SCHEDULER0_(MOCK_|EXEC$)/.test(name));
+  const variables = Object.entries(process.env).filter(([name]) => /^SCHEDULER0_(MOCK_|EXEC$|BASE_URL$)/.test(name));
   const profilePath = process.env.SCHEDULER0_MOCK_PROFILE_FILE;
   const begun = await world.call("PUT", "test", {
     ...test,

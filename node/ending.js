@@ -3,9 +3,10 @@
 const { mkdirSync, writeFileSync } = require("node:fs");
 const { basename, dirname, resolve } = require("node:path");
 const { warn } = require("./begin.js");
+const { syncedTime } = require("./following.js");
 const { World } = require("./world.js");
 
-const CLOCK_ADVICE = "Let the application read world.now() in place of new Date().";
+const CLOCK_ADVICE = "If the application calls Date.now() or new Date(), pass { syncTime: true } to newWorld.";
 
 /** @typedef {(text: string) => void} Print */
 /** @typedef {{ text: string, file?: string, recording?: string | Error }} Report */
@@ -24,6 +25,7 @@ class Ending {
   #haveAllTestsSkipped;
   #world;
   #handlers;
+  #restoreTime;
   #hasChecks;
   /** @type {Promise<void> | undefined} */
   #closing;
@@ -33,12 +35,14 @@ class Ending {
   #lastPrinted;
 
   /**
-   * @param {World} world @param {import("./handlers.js").Handlers} handlers
-   * @param {boolean} hasChecks Whether an option asks for a verdict, so that the test fails without one.
+   * `hasChecks` says whether an option asks for a verdict, so that the test fails without one.
+   * @param {World} world
+   * @param {{ handlers: import("./handlers.js").Handlers, restoreTime: () => void, hasChecks: boolean }} parts
    */
-  constructor(world, handlers, hasChecks) {
+  constructor(world, { handlers, restoreTime, hasChecks }) {
     this.#world = world;
     this.#handlers = handlers;
+    this.#restoreTime = restoreTime;
     this.#hasChecks = hasChecks;
   }
 
@@ -108,6 +112,7 @@ class Ending {
         this.#keptReport = await this.#collect(await this.#verdict("unfinished", true));
       }
     } finally {
+      this.#restoreTime();
       if (verdict?.failed || this.#lastPrinted) failed = true;
       const outcome = failed === undefined ? "" : `&failed=${Boolean(failed)}`;
       const path = `test?keep=${verdict?.keep ?? false}${outcome}`;
@@ -121,7 +126,9 @@ class Ending {
     if (this.#hasFinalVerdict) continues = true;
     this.#hasFinalVerdict ||= !continues;
     continues ||= this.wasCutShort() || this.#haveAllTestsSkipped === true;
-    const facts = { outcome, continues, handlerErrors: this.#handlers.errors(), clockAdvice: CLOCK_ADVICE };
+    if (outcome === "passed") await this.#handlers.awaitResponded();
+    const handlerErrors = this.#handlers.errors();
+    const facts = { outcome, continues, handlerErrors, applicationTime: syncedTime(), clockAdvice: CLOCK_ADVICE };
     // The outcome "skipped" would also excuse the set-up of the earlier tests in a shared world.
     const paths = excused.map((path) => path.replace(/[^!-~]+/g, encodeURIComponent)).join(" ");
     const headers = paths ? { "X-Mock-Excused": paths } : {};

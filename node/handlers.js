@@ -3,20 +3,38 @@
 const { Buffer } = require("node:buffer");
 const { once } = require("node:events");
 const http = require("node:http");
+const { clearTimeout, setTimeout } = require("node:timers");
 
 // The server limits the size of a verdict's request.
 const LONGEST_ERROR = 8_000;
+const GRACE_MS = 2000;
 
 class Handlers {
   /** @type {http.Server[]} */
   #servers = [];
   /** @type {Map<string, { text: string, count: number }>} */
   #errorsByPlace = new Map();
+  /** @type {Map<Promise<void>, http.ServerResponse>} The calls and reports that have not ended. */
+  #running = new Map();
   #sweep;
+  #report;
 
-  /** @param {import("./sweep.js").SweepFacts} sweep */
-  constructor(sweep) {
+  /**
+   * @param {import("./sweep.js").SweepFacts} sweep
+   * @param {(message: string) => Promise<unknown>} report Gets an error that the webhook's response does not show.
+   */
+  constructor(sweep, report) {
     this.#sweep = sweep;
+    this.#report = report;
+  }
+
+  /** Waits briefly for the handlers that work on after their response, because they may still throw. */
+  async awaitResponded() {
+    const calls = [...this.#running].filter(([, response]) => response.writableEnded).map(([call]) => call);
+    if (calls.length === 0) return;
+    let timer;
+    await Promise.race([Promise.all(calls), new Promise((resolve) => timer = setTimeout(resolve, GRACE_MS))]);
+    clearTimeout(timer);
   }
 
   /** The first error from each place in the source, with their number. */
@@ -29,8 +47,10 @@ class Handlers {
    * @param {import("./index.d.ts").Handler} target
    */
   async serve(target) {
-    const listener = listenerFor(target);
-    const server = http.createServer((request, response) => this.#call(listener, request, response));
+    const listener = listenerFor(target, (response, error) => this.#track(response, this.#fail(response, error)));
+    const server = http.createServer((request, response) => {
+      this.#track(response, this.#call(listener, request, response));
+    });
     // Node would respond 408 to a webhook that stays unread while a debugger has paused the process.
     server.headersTimeout = server.requestTimeout = server.keepAliveTimeout = 0;
     this.#servers.push(server);
@@ -61,20 +81,39 @@ class Handlers {
       const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
-      this.#sweep.noteHandlerError(response, error);
-      if (response.headersSent) response.destroy();
-      else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
-      this.#note(error);
+      await this.#fail(response, error);
     }
+  }
+
+  /** @param {http.ServerResponse} response @param {unknown} error */
+  async #fail(response, error) {
+    this.#sweep.noteHandlerError(response, error);
+    this.#note(error);
+    if (!response.headersSent) {
+      response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
+      return;
+    }
+    if (!response.writableEnded) response.destroy();
+    if (response.statusCode < 400) await this.#report(shortened(`${error}`)).catch(() => {}); // The world may have ended.
+  }
+
+  /** @param {http.ServerResponse} response @param {Promise<void>} work */
+  #track(response, work) {
+    this.#running.set(work, response);
+    work.then(() => this.#running.delete(work));
   }
 
   /** @param {unknown} error */
   #note(error) {
     const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
-    const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
-    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
+    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text: shortened(whole), count: 0 });
     this.#errorsByPlace.get(place).count += 1;
   }
+}
+
+/** @param {string} text */
+function shortened(text) {
+  return (text.length > LONGEST_ERROR ? `${text.slice(0, LONGEST_ERROR)}…` : text).toWellFormed();
 }
 
 /**
@@ -94,15 +133,19 @@ function accept(request, response) {
   return true;
 }
 
-/** @param {import("./index.d.ts").Handler} target @returns {http.RequestListener} */
-function listenerFor(target) {
+/** @typedef {(response: http.ServerResponse, error: unknown) => void} Fail */
+
+/** @param {import("./index.d.ts").Handler} target @param {Fail} fail @returns {http.RequestListener} */
+function listenerFor(target, fail) {
   if (typeof target?.fetch === "function") return fetchListener((request) => target.fetch(request));
   if (typeof target === "function") {
-    if (target.handle && target.use) return expressListener(target);
+    if (target.handle && target.use) return expressListener(target, fail);
     // A request listener cannot respond without its second parameter.
     return target.length === 1 ? fetchListener(target) : target;
   }
-  if (typeof target?.listeners === "function" && target.listeners("request").length > 0) return serverListener(target);
+  if (typeof target?.listeners === "function" && target.listeners("request").length > 0) {
+    return serverListener(target, fail);
+  }
   throw new TypeError(
     "deliverTo takes a base URL, a request listener, an http.Server that has one, a fetch handler, or { fetch }",
   );
@@ -110,28 +153,27 @@ function listenerFor(target) {
 
 /**
  * The server need not listen. Its listeners are called directly, because `emit` would lose their errors.
- * @param {http.Server} server @returns {http.RequestListener}
+ * @param {http.Server} server @param {Fail} fail @returns {http.RequestListener}
  */
-function serverListener(server) {
+function serverListener(server, fail) {
   return (request, response) => {
-    const listeners = server.rawListeners("request").map((each) => each.handle ? expressListener(each) : each);
+    const listeners = server.rawListeners("request").map((each) => each.handle ? expressListener(each, fail) : each);
     return Promise.all(listeners.map((each) => each.call(server, request, response)));
   };
 }
 
 /**
  * Express would turn an unhandled error into an HTML page. This gets the error, and keeps the status of that page.
- * @param {Function} application @returns {http.RequestListener}
+ * @param {Function} application @param {Fail} fail @returns {http.RequestListener}
  */
-function expressListener(application) {
-  return async (request, response) => {
-    const error = await new Promise((passedOn) => application(request, response, passedOn));
-    if (error) {
-      const status = [error.status, error.statusCode].find((each) => each >= 400 && each < 600);
-      if (status) response.statusCode = status;
-      throw error;
-    }
-    if (!response.headersSent) response.writeHead(404).end(`Cannot ${request.method} ${request.url}`);
+function expressListener(application, fail) {
+  return (request, response) => {
+    application(request, response, (error) => {
+      const status = [error?.status, error?.statusCode].find((each) => each >= 400 && each < 600);
+      if (status && !response.headersSent) response.statusCode = status;
+      if (error) fail(response, error);
+      else if (!response.headersSent) response.writeHead(404).end(`Cannot ${request.method} ${request.url}`);
+    });
   };
 }
 

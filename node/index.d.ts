@@ -64,6 +64,8 @@ export interface Options {
   faults?: Record<string, Fault>;
   /** By default "1.2". */
   apiLevel?: "1.0" | "1.2";
+  /** Gives `Date` the world's time until the world closes, also in handlers. Timers stay real. */
+  syncTime?: boolean;
   /** Fail a test that violates the OpenAPI document or meets a difference from the real server. */
   strict?: boolean;
   /** The differences that `strict` allows. */

@@ -56,8 +56,8 @@ async function open(context, { name, ...options } = {}) {
   const isSkipped = watchCallersSkip();
   const running = context ? undefined : runningTest();
   const known = context ? describeContext(context) : running?.identity;
-  const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? describePlace(), options);
-  const ending = new Ending(world, handlers, hasChecks);
+  const { world, sweep, ...parts } = await begin(name ? { name } : known ?? describePlace(), options);
+  const ending = new Ending(world, parts);
   world.close = ({ failed } = {}) =>
     ending.close(failed).catch((error) => {
       if (isOfSuite()) failSuite(error);

@@ -85,3 +85,8 @@ def test_its_month_under_runserver(project, attempt):
                 assert done.stdout.splitlines() == MONTH
             finally:
                 os.killpg(django.pid, 15)  # The reloader has started a second process.
+
+
+def test_djangos_own_runner_is_refused(project):
+    done = subprocess.run([sys.executable, "manage.py", "test"], capture_output=True, text=True, timeout=120)
+    assert done.returncode == 1 and "run the tests with pytest" in done.stderr

@@ -1,7 +1,7 @@
 """Jobs for the tests, and what a failure report would say of their handler."""
 
 from scheduler0_mock.forwarding import RECEIVERS
-from scheduler0_mock.receivers.handler_errors import describe
+from scheduler0_mock.receivers.handler_errors import advice, describe
 
 
 def daily(world, url=None):
@@ -25,4 +25,4 @@ def next_status(world):
 
 
 def report(world):
-    return "\n".join(describe(RECEIVERS[world.url]))
+    return "\n".join(advice(RECEIVERS[world.url], True) + describe(RECEIVERS[world.url]))

@@ -17,28 +17,16 @@ package struct Delivery: Sendable, Identifiable {
     package static let timeLimit = Span.seconds(30)
     /// Carries the world's time. The real server does not send it.
     package static let timeHeader = "X-Mock-Now"
-    /// Tells a receiver in the test's process not to wait for the test's thread.
-    package static let urgentHeader = "X-Mock-Urgent"
-    /// Whether its receiver runs in the test's process. Such webhooks are sent one at a time.
-    package var isInProcess = false
-    /// Whether it is sent one at a time too, because a move of the clock has brought it to the application.
-    package var waitsItsTurn = false
-    /// Whether it goes to a target of `deliver_to`.
-    package var isForHandler = false
-    /// Whether it would have gone to such a target if `deliver_to` had been given a path.
-    package var missesHandler = false
-    /// Whether it goes to a target of `deliver_to` or `--forward-to` instead of the executor's own URL.
-    package var isForwarded = false
+    /// Tells a receiver in the test's process to handle this webhook together with its overlapping copy.
+    package static let pairHeader = "X-Mock-Pair"
+    package var receiver = Receiver.executor
+    package var purpose = Purpose.run
     /// The addresses of its world, by which the server recognises its own sinks.
     package var addresses: WorldAddresses?
     /// Advice to show the user if the receiver responds with 404 or 405.
     package var hintForUnknownPath: String?
     /// The copies that a fault adds.
     package var copies: WebhookCopies?
-    /// Whether it is a copy that a fault added.
-    package var isCopy = false
-    /// Whether it is the webhook of a manual run or a test invocation, and no copy of that.
-    package var isManual = false
     /// Says whether a redirect may lead to a `host:port`; nil allows all.
     package var allowsRedirect: (@Sendable (String) -> Bool)?
     package static let secretHeader = "X-Webhook-Secret"
@@ -51,6 +39,37 @@ package struct Delivery: Sendable, Identifiable {
         return bytes.indices.contains { bytes[$0] == UInt8(ascii: "/") && bytes[$0...].starts(with: "/__sink/".utf8) }
     }
     package var sinkName: Substring? { URLParts(url).sinkName }
+
+    /// Who receives a webhook.
+    package enum Receiver: Equatable, Sendable {
+        /// Whatever is at the executor's own URL, which may be a sink.
+        case executor
+        /// The target of `--forward-to`.
+        case application
+        /// The target of `deliver_to`, at a URL of its own.
+        case handlerAtURL
+        /// The target of `deliver_to`, which a test package serves in the test's process.
+        case handlerInTest
+
+        package var isHandler: Bool { self == .handlerAtURL || self == .handlerInTest }
+    }
+
+    /// Why a webhook is sent.
+    package enum Purpose: Sendable {
+        /// It is an attempt of a scheduled run.
+        case run
+        /// A request waits for it: a manual run or a test invocation.
+        case request
+        /// A fault has made its run happen twice, and this is the second webhook.
+        case secondRun
+        /// A fault repeats another webhook with it.
+        case copy
+        /// A fault sends it before another webhook, with a wrong secret or none.
+        case forgery
+
+        /// Whether it accompanies another webhook, and has no effect on a run.
+        package var isCopy: Bool { self == .copy || self == .forgery }
+    }
 
     /// Describes the run that caused a delivery. It is not part of the HTTP request.
     package struct Cause: Sendable {
@@ -65,8 +84,6 @@ package struct Delivery: Sendable, Identifiable {
         package var runAt = Instant.epoch
         /// The names of the faults that affected the run or the webhook.
         package var faults: [String] = []
-        /// Whether it is the second webhook of a run that a fault has duplicated.
-        package var isDuplicate = false
 
         package init(at: Instant = .epoch, executorID: Int64? = nil) {
             self.at = at
@@ -82,98 +99,4 @@ package struct Delivery: Sendable, Identifiable {
         self.body = body
         self.cause = cause
     }
-}
-
-/// A delivery in flight and the jobs that wait for its outcome.
-struct ActiveDelivery {
-    let delivery: Delivery
-    /// The `JobSource.number` of the jobs' API.
-    let source: Int64
-    let jobs: [Int64]
-    /// The outcome stays here from the end of the delivery until it is stored.
-    var outcome: Outcome?
-}
-
-/// Tracks each delivery of a world from its creation until its outcome is stored.
-package struct ActiveDeliveries {
-    /// The deliveries that the current transaction has created. They are sent only after it commits.
-    var decided: [ActiveDelivery] = []
-    private var underWay: [Delivery.ID: ActiveDelivery] = [:]
-    /// The number of deliveries whose outcome is not known yet.
-    private var unsettled = 0
-    private var outbox: [Delivery] = []
-    /// Deliveries that begin while others are under way belong to the next round. This is the present one.
-    private var round = (number: 0, lastID: Delivery.ID(0), unsettled: 0)
-    package static let maximumRounds = 1_000
-    package private(set) var lastID: Delivery.ID = 0
-
-    package mutating func nextID() -> Delivery.ID {
-        lastID += 1
-        return lastID
-    }
-
-    /// Discards the deliveries created since `mark`, because their transaction was rolled back.
-    mutating func goBack(to mark: Mark) {
-        decided.removeLast(decided.count - mark.decided)
-        lastID = mark.lastID
-    }
-
-    struct Mark {
-        fileprivate let decided: Int
-        fileprivate let lastID: Delivery.ID
-    }
-
-    var mark: Mark { Mark(decided: decided.count, lastID: lastID) }
-
-    package var isEmpty: Bool { underWay.isEmpty && decided.isEmpty }
-
-    /// Whether an outcome is still unknown. Outcomes that are known but not yet stored do not count.
-    package var awaitsOutcomes: Bool { unsettled > 0 }
-
-    /// Whether the receivers keep causing new deliveries, so that a frozen clock would never leave its instant.
-    package var isEndless: Bool { round.number > Self.maximumRounds }
-
-    package func awaits(_ id: Delivery.ID) -> Bool { underWay[id] != nil }
-
-    /// Moves the deliveries of a committed transaction to the outbox.
-    mutating func release() {
-        guard !decided.isEmpty else { return }
-        for active in decided {
-            underWay[active.delivery.id] = active
-            outbox.append(active.delivery)
-        }
-        unsettled += decided.count
-        decided = []
-    }
-
-    package mutating func takeOutbox() -> [Delivery] {
-        defer { outbox = [] }
-        return outbox
-    }
-
-    /// Sets a delivery's outcome. Returns false if the delivery is unknown or already has one.
-    mutating func complete(_ id: Delivery.ID, _ outcome: Outcome, isFrozen: Bool) -> Bool {
-        guard let active = underWay[id], active.outcome == nil else { return false }
-        underWay[id]?.outcome = outcome
-        unsettled -= 1
-        if id <= round.lastID { round.unsettled -= 1 }
-        if round.unsettled == 0 { round = (isFrozen && unsettled > 0 ? round.number + 1 : 0, lastID, unsettled) }
-        return true
-    }
-
-    /// The completed deliveries, ordered by ID. With `all`, the list is empty until every delivery has completed.
-    func completed(all: Bool) -> [ActiveDelivery] {
-        guard !underWay.isEmpty, !all || unsettled == 0 else { return [] }
-        return underWay.values.filter { $0.outcome != nil }.sorted { $0.delivery.id < $1.delivery.id }
-    }
-
-    mutating func forget(_ deliveries: [ActiveDelivery]) {
-        for active in deliveries { underWay[active.delivery.id] = nil }
-    }
-
-    package mutating func forgetAll() { self = ActiveDeliveries(lastID: lastID) }
-
-    package init() {}
-
-    package init(lastID: Delivery.ID) { self.lastID = lastID }
 }

@@ -7,6 +7,8 @@ package struct JobForecast {
     package let job: JSON
     package let plan: JobPlan
     package var instants: [Instant]
+    /// Whether the first of those belongs to a run that has begun.
+    package let hasBegun: Bool
 }
 
 extension Engine {
@@ -41,7 +43,9 @@ extension Engine {
                 budgets[budget.id, default: (budget, [])].jobs.append(jobs.count)
             }
             jobs.append(
-                JobForecast(job: try source.name(of: run.jobID), plan: source.plan(of: run.job), instants: instants))
+                JobForecast(
+                    job: try source.name(of: run.jobID), plan: source.plan(of: run.job), instants: instants,
+                    hasBegun: run.hasBegun))
         }
         for (budget, paid) in budgets.values { Self.spend(budget, on: paid, &jobs) }
         return jobs.filter { !$0.instants.isEmpty }

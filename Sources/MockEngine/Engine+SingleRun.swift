@@ -64,6 +64,7 @@ extension Engine {
         run.attemptAt = clock.now
         run.attempt = 0
         run.isManual = true
+        sinceLoad.hasRunJob = true
         return run
     }
 

@@ -10,6 +10,7 @@ package final class Engine {
     package var agenda = Agenda()
     package var deliveries = ActiveDeliveries()
     package var progress = Progress()
+    package var sinceLoad = SinceLoad()
     /// This is nil unless the current or last advance has asked for it.
     package var tally: RunTally?
     /// For each table, the highest ID that an undo has discarded.
@@ -157,5 +158,14 @@ package final class Engine {
         awaitedRuns = []
         try reloadUsedIDs(db)
         try agenda.reload(db)
+        sinceLoad = SinceLoad(sequence: agenda.lastSequence)
     }
+}
+
+/// What has happened since a world's data was last loaded or replaced.
+package struct SinceLoad {
+    /// A run with a higher sequence number was planned since.
+    package var sequence: Int64 = 0
+    package var hasAdvanced = false
+    package var hasRunJob = false
 }

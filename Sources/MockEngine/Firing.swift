@@ -57,6 +57,7 @@ struct Firing<Source: JobSource> {
         if !engine.faults.isEmpty || engine.setUps.awaits(.run), try applyFault(&run) { return false }
         guard try source.begins(run) else { return false }
         engine.progress.fired += 1
+        engine.sinceLoad.hasRunJob = true
         return true
     }
 
@@ -73,18 +74,18 @@ struct Firing<Source: JobSource> {
         try send(runs, for: awaited.map { $0.jobID })
         for run in runs where run.fault?.effect == .unrecorded { try finish(run, nil) }
         // The two webhooks race, so only the original decides the run's outcome.
-        if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: [], isDuplicate: true) }
+        if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: [], as: .secondRun) }
     }
 
     /// - Parameter jobs: The jobs that wait for the delivery's outcome.
-    private func send(_ runs: [Run<Source.Job>], for jobs: [Int64], isDuplicate: Bool = false) throws {
+    private func send(_ runs: [Run<Source.Job>], for jobs: [Int64], as purpose: Delivery.Purpose = .run) throws {
         var delivery = try source.delivery(engine.deliveries.nextID(), of: runs)
         delivery.cause.at = engine.clock.now
         delivery.cause.jobs = try runs.map { try source.name(of: $0.jobID) }
         delivery.cause.attempt = (runs.map { $0.attempt }.max() ?? 0) + 1
         delivery.cause.runAt = runs[0].runAt
         delivery.cause.faults = runs.compactMap { $0.fault?.name }
-        delivery.cause.isDuplicate = isDuplicate
+        delivery.purpose = purpose
         engine.deliveries.decided.append(
             ActiveDelivery(delivery: engine.withFaults(delivery), source: Source.number, jobs: jobs))
     }
@@ -123,7 +124,7 @@ struct Firing<Source: JobSource> {
             guard arrival > run.dueAt, following(run).map({ arrival < $0 }) ?? true else { return false }
             guard fault.staysInAdvance else { return true }
             guard let advance = engine.advance, arrival <= advance.target else { return false }
-            do { return try source.delivery(0, of: [run]).isForHandler } catch {
+            do { return try source.delivery(0, of: [run]).receiver.isHandler } catch {
                 failure = error
                 return false
             }

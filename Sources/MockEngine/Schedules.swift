@@ -99,6 +99,14 @@ package struct Schedules {
         ) { $0[0] as Int64 }
     }
 
+    /// Jobs whose next run was planned since the world was loaded, and is due after `limit`.
+    package func plannedSinceLoad(after limit: Instant) throws -> [Int64] {
+        try db.all(
+            "SELECT job_id FROM schedules WHERE source = ? AND sequence > ? AND due_at > ? ORDER BY job_id",
+            [source, engine.sinceLoad.sequence, limit]
+        ) { $0[0] as Int64 }
+    }
+
     /// The runs that are due next, in firing order.
     package func queue(limit: Int) throws -> [(job: Int64, dueAt: Instant)] {
         try db.all(

@@ -12,7 +12,7 @@ import WireJSON
         running-jobs-are-requeued
         """,
         .harmsAboveFirstLevel: "cleanup-retires-jobs update-replaces-job",
-        .reproducedInTests: "deleted-jobs-readable new-jobs-are-unlisted pull-lists-inactive-jobs",
+        .reproducedInTests: "deleted-jobs-readable new-jobs-are-unlisted outcomes-have-no-identity pull-lists-inactive-jobs",
         .refusedInProduction: """
         account-header-everywhere executor-required job-creator-required past-dates-refused
         retry-max-three scopes-required spec-immutable update-needs-project
@@ -27,7 +27,6 @@ import WireJSON
         """,
         .violatesDocument: """
         double-body negative-limit-breaks-off negative-retries-accepted null-breaks-off
-        outcomes-have-no-identity
         """,
         .reproduced: """
         any-executor-type any-path-is-restored any-report-state archived-authenticates attempts-are-paid

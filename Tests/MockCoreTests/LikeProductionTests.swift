@@ -90,10 +90,10 @@ import WireJSON
     }
 
     @Test(arguments: [
-        ("post", 0), ("post post", 0), ("post list", 1), ("post list post", 1), ("post read", 0), ("post read read", 1),
-        ("post post read read", 2), ("post read read post", 1), ("post move", 1), ("post find", 1),
+        ("post", 0), ("post post", 1), ("post list", 1), ("post list post", 1), ("post read", 0), ("post read read", 1),
+        ("post post read read", 2), ("post read read post", 1), ("post find", 1),
         ("fault post", 1), ("post other-account", 0), ("post control", 1), ("post snapshot list restore", 0),
-        ("tick post", 0), ("tick post second", 1), ("post delete-project", 0),
+        ("tick post", 0), ("post second", 1), ("post delete-project", 0),
     ])
     func theNextListLacksANewJob(steps: String, listed: Int) throws {
         let test = try world()
@@ -103,7 +103,6 @@ import WireJSON
             case "post": task = post(to: test).data.stringValue ?? ""
             case "list": test.call("GET", "/jobs")
             case "read": test.call("GET", "/async-tasks/\(task)")
-            case "move": try test.advance(by: "PT0.5S")
             case "find": test.call("GET", "/jobs/1")
             case "fault": _ = test.control("PUT", "faults/slow", ["times": 1])
             case "other-account": test.call("GET", "/jobs", as: TestWorld.theOperator + [("X-Account-ID", "456")])

@@ -36,7 +36,7 @@ test("a handler waits for the test, but for two seconds at most", { timeout: 20_
   await world.deliverTo((_, response) => response.end(`${++calls}`), "/hook");
   for (let count = 0; count < 3; count++) await create();
   await sleep(20);
-  assert.equal(calls, 0);
+  assert.equal(calls, 2);
   await world.advance(0);
   assert.equal(calls, 3);
   await create();
@@ -376,4 +376,39 @@ test("a webhook whose handler closes the kept connection is not sent again", asy
   await dailyJob(world);
   const { succeeded, failed } = await world.advance("3d");
   assert.deepEqual([calls, succeeded, failed], [3, 2, 1]);
+});
+
+test("syncTime gives Date the world's time until the world closes", async (t) => {
+  const realDate = Date, days = [];
+  const world = await newWorld(t, { syncTime: true });
+  await world.deliverTo((_, response) => response.end(`${days.push(new Date().toISOString())}`), "/hook");
+  await dailyJob(world);
+  await world.advance("2d");
+  await sleep(5);
+  assert.deepEqual(days, ["2026-01-01T09:00:00.000Z", "2026-01-02T09:00:00.000Z"]);
+  assert.equal(Date.now(), Date.parse("2026-01-03T00:00:00Z"));
+  await assert.rejects(newWorld({ syncTime: true }), /another open world/);
+  await world.reset();
+  assert.equal(new Date().toISOString(), "2026-01-01T00:00:00.000Z");
+  await world.close();
+  assert.ok(Date === realDate && Date.now() > Date.parse("2027-01-01"));
+});
+
+test("a job on the real clock fails a test that could not reach it", async () => {
+  await assert.rejects(withWorld(async (world) => {
+    await world.call("POST", "jobs", { startDate: new Date(Date.now() + 86_400_000) });
+    await world.advance("14d");
+  }), /clocks-differ.*syncTime: true/s);
+});
+
+test("a handler that throws after its response fails the test, and not its runs", async () => {
+  await assert.rejects(withWorld(async (world) => {
+    await world.deliverTo(async (_, response) => {
+      response.end();
+      await sleep(50);
+      throw new Error("no tea");
+    }, "/hook");
+    await dailyJob(world);
+    assert.equal((await world.advance("7d")).succeeded, 7);
+  }), /webhook-failed.*no tea/);
 });

@@ -20,6 +20,8 @@ class _World(Protocol):
 
     def call(self, method: str, path: str, body: Any = None) -> Any: ...
 
+    def _report_handler_error(self, message: str) -> None: ...
+
 
 def forward(world: _World, target: Any, path: Optional[str], secret: Optional[str], **about_target: Any) -> None:
     given = [name for name, value in about_target.items() if value is not None]
@@ -35,7 +37,7 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         from .receivers.receiver import Receiver
         from .receivers.targets import Target
 
-    receiver = Receiver(Target(target, **about_target), has_path=path is not None)
+    receiver = Receiver(Target(target, **about_target), path is not None, world._report_handler_error)
     body = members({"to": receiver.url, "path": path, "webhook_secret": secret, "in_process": True})
     try:
         if not (path is None and receiver.target.is_function and _has_forwarded_executor(world, body)):

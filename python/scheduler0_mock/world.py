@@ -2,9 +2,10 @@
 
 import os
 import re
+from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import partial
-from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
+from typing import Any, Callable, Dict, List, Literal, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
 
 from . import control, trust
@@ -53,6 +54,7 @@ class World:
         self._api_level = api_level
         #: Whether the API level has been chosen already, so that `client` leaves it alone.
         self._has_api_level = False
+        self._has_handler = False
         self._login: Optional[Dict[str, Any]] = None
 
     def call(self, method: str, path: str, body: Any = None, taken: "tuple[int, ...]" = ()) -> Any:
@@ -153,8 +155,8 @@ class World:
         return read(Clock, self.call("PUT", "clock", members({"mode": mode, "now": now, **more})))
 
     def advance(
-        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False,
-        wait_for_workers: bool = False, **by: Any,
+        self, to: Union[Instant, timedelta, Literal[0], None] = None, *, next: Optional[int] = None,
+        dry_run: bool = False, wait_for_workers: bool = False, **by: Any,
     ) -> Advance:
         """Runs everything that falls due, each at its own instant, and answers when all has settled.
 
@@ -164,7 +166,7 @@ class World:
         With `wait_for_workers`, the clock stays at each run of a local executor until its result is reported, for at most
         the webhook timeout.
         """
-        if isinstance(to, str) and not re.match(r"\s*\d{4}-", rfc3339(to)) and not by:
+        if not by and (to == 0 or isinstance(to, str) and not re.match(r"\s*\d{4}-", rfc3339(to))):
             to, by = None, {"by": to}
         if (to is not None) + (next is not None) + bool(by) != 1 or isinstance(to, (int, float)):
             raise TypeError("advance() takes one of: a duration such as days=7, to=, next=")
@@ -176,8 +178,8 @@ class World:
         return read(Advance, self.call("POST", "clock/advance", body))
 
     async def advance_async(
-        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False,
-        wait_for_workers: bool = False, **by: Any,
+        self, to: Union[Instant, timedelta, Literal[0], None] = None, *, next: Optional[int] = None,
+        dry_run: bool = False, wait_for_workers: bool = False, **by: Any,
     ) -> Advance:
         """`advance` for asyncio tests: the event loop keeps running, and handles the webhooks."""
         import asyncio
@@ -281,6 +283,11 @@ class World:
         event loop. `host` is the `Host` that the handler sees, and `root_path` the prefix that it is mounted under.
         """
         forward(self, target, path, secret, interface=interface, lifespan=lifespan, host=host, root_path=root_path)
+        self._has_handler = True
+
+    def _report_handler_error(self, message: str) -> None:
+        with suppress(MockError):  # The world may have ended.
+            start_call(self, "POST", "test/handler-error", {"message": message})()
 
     def must_succeed(self, owner: Any, name: str, error: Any = None, *, returns: Any = RAISES) -> None:
         """Tells a sweep that the handler must not acknowledge a webhook when `owner.name()` has raised `error`.
@@ -429,6 +436,13 @@ def start_call(
     """Sends a control call, and returns the function that waits for its result. It runs no handler of `deliver_to`."""
     url = f"{world.url}/__admin/{path}"
     return control.start(url, method, body, world._token, on_headers=on_headers, more_headers=headers)
+
+
+def begin_teardown(world: World) -> None:
+    """Keeps the requests of a test's fixtures from calling its handler, whose patches may have ended."""
+    if world._has_handler:
+        with suppress(MockError):  # The test may have ended its server.
+            start_call(world, "POST", "test/teardown")()
 
 
 def note_set_up(world: World, login: Dict[str, Any]) -> None:

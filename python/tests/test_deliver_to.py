@@ -44,7 +44,7 @@ def send_pair(world):
     """As the sweep sends two overlapping copies of a webhook."""
 
     def send(_):
-        return requests.post(RECEIVERS[world.url].url, json={}, headers={"X-Mock-Urgent": "pair"}).status_code
+        return requests.post(RECEIVERS[world.url].url, json={}, headers={"X-Mock-Pair": "true"}).status_code
 
     with ThreadPoolExecutor(2) as pool:
         return list(pool.map(send, range(2)))
@@ -258,7 +258,7 @@ async def test_a_handler_that_starts_a_loop_works_as_the_report_advises(schedule
     scheduler0_mock.deliver_to(handle)
     daily(scheduler0_mock)
     assert (await scheduler0_mock.advance_async(days=1)).failed == 1
-    assert "await asyncio.to_thread(scheduler0_mock.advance" in describe(RECEIVERS[scheduler0_mock.url])[-1]
+    assert "await asyncio.to_thread(scheduler0_mock.advance" in describe(RECEIVERS[scheduler0_mock.url])[0]
     assert (await asyncio.to_thread(scheduler0_mock.advance, days=1)).succeeded == 1
 
 
@@ -429,5 +429,5 @@ async def test_a_manual_run_reaches_the_tests_loop_as_the_report_advises(schedul
     scheduler0_mock.deliver_to(handle)
     daily(scheduler0_mock)
     assert scheduler0_mock.run(1).state == "failed"
-    assert "await asyncio.to_thread(scheduler0_mock.run, 1)" in describe(RECEIVERS[scheduler0_mock.url])[-1]
+    assert "await asyncio.to_thread(scheduler0_mock.run, 1)" in describe(RECEIVERS[scheduler0_mock.url])[0]
     assert (await asyncio.to_thread(scheduler0_mock.run, 1)).state == "success"

@@ -22,14 +22,14 @@ def test_application(world): world.advance(days=1)
 def test_function_with_two_parameters(world):
     world.deliver_to(lambda payload, db: None)
     world.advance(days=2)
-    world.deliver_to(None)
 
 def test_url(world):
     world.deliver_to(world.url)
     world.advance(days=3)
+    world.deliver_to(None)
 """, failed=3)
     assert text.count('accept_difference="missing-handler"') >= 3
-    assert 'interface="function"' in text
+    assert text.count('interface="function"') == 1
 
 
 def test_the_report_of_a_failed_test_names_the_path(fails):

@@ -200,7 +200,9 @@ def test_a_client_that_goes_elsewhere_is_told_where_the_world_is(fails):
 
 def test_a_failed_test_names_sync_time_and_the_quirks_that_it_met(fails):
     source = DAILY + """
-def test_daily(scheduler0_mock): assert not daily(scheduler0_mock.client(), "0 9 * * *", "2099-06-01T00:00:00Z")
+def test_daily(scheduler0_mock):
+    daily(scheduler0_mock.client(), "0 9 * * *", "2099-06-01T00:00:00Z")
+    assert scheduler0_mock.advance(days=1).runs
 """
     text = fails(source, "--scheduler0-mock-profile=server")
     assert "the clocks differ" in text and "scheduler0_mock_sync_time = true" in text

@@ -15,6 +15,7 @@ ROOT_URLCONF = "billing.urls"
 DATABASES = {"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": BASE_DIR / "billing.sqlite3"}}
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 TIME_ZONE = "UTC"
+TEST_RUNNER = "billing.runner.Refusal"
 
 SCHEDULER0 = [os.environ[f"SCHEDULER0_{name}"] for name in ("BASE_URL", "API_KEY", "API_SECRET", "ACCOUNT_ID")]
 PROJECT_ID = int(os.environ["BILLING_PROJECT_ID"])

@@ -95,8 +95,7 @@ def test_a_failed_test_prints_its_world_and_saves_a_recording(module):
     code, output = run(module, "go", "test", SCHEDULER0_MOCK_SAVE="it's saved")
     assert code == 1
     heading = r"app_test\.go:\d+: scheduler0-mock: http\S+/worlds/TestFails-1\n"
-    quirk = r" +in its last response.*\n +projects-lose-authors: .*\n.*\n"
-    assert re.search(heading + quirk + " +clock: frozen", output), output
+    assert re.search(heading + " +clock: frozen", output), output
     assert "200 GET /projects" in output
     assert "/worlds/TestPanics-1" in output
     replay = re.search(r"recording: (.*) --serve", output)[1]

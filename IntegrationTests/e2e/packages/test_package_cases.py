@@ -153,3 +153,19 @@ def test_a_server_of_another_minor_version_is_refused(driver, cli, version):
         code, output = run(folder, *command, **prefixed({"URL": older.url}), CASES='{"any": {}}')
     assert code != 0
     assert f"is of scheduler0-mock {own}, but {older.url} has version {version}" in output
+
+
+@pytest.mark.parametrize("url, keeps, is_refused", [
+    ("https://user:hush@shop.invalid/api/v1", "", True),
+    ("shop.invalid:8080", "", True),
+    ("https://shop.invalid", "1", False),
+    ("http://localhost:7070", "", False),
+])
+def test_a_base_url_of_another_machine_is_refused(driver, url, keeps, is_refused):
+    """The pytest plugin replaces the variable instead."""
+    folder, command, _ = driver
+    with receiver() as runner:
+        variables = {"CASES": '{"any": {}}', "CASE_RUNNER": runner.url, **prefixed({"KEEP_VARIABLES": keeps})}
+        code, output = run(folder, *command, SCHEDULER0_BASE_URL=url, **variables)
+    assert (code != 0) == (is_refused and "cases.py" not in command) and "hush" not in output, output
+    assert code == 0 or "SCHEDULER0_BASE_URL names shop.invalid" in output and not runner.seen

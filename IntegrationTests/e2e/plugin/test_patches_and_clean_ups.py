@@ -54,4 +54,4 @@ def test_a_clean_up_that_fails_gets_the_failure_report(pytester, options):
     pytester.makepyfile(CLEAN_UP)
     result = pytester.runpytest_subprocess(*options)
     result.assert_outcomes(passed=2, errors=1)
-    assert result.stdout.str().count("503 DELETE /projects/123") == 1 and "fault no-leader" in result.stdout.str()
+    assert result.stdout.str().count("the last request failed:") == 1 and "fault no-leader" in result.stdout.str()

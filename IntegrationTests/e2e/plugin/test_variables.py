@@ -181,23 +181,23 @@ OUTSIDE = url()
 
 @pytest.fixture
 def own(monkeypatch):
-    monkeypatch.setenv("SCHEDULER0_BASE_URL", "own")
+    monkeypatch.setenv("SCHEDULER0_BASE_URL", "localhost/own")
 
 @pytest.fixture
 def wrong_key(monkeypatch):
     monkeypatch.setenv("SCHEDULER0_API_KEY", "wrong")
 
 def test_fixture_first(own, scheduler0_mock):
-    assert url() == "own"
+    assert url() == "localhost/own"
 
 def test_fixture_last(scheduler0_mock, own):
-    assert url() == "own"
+    assert url() == "localhost/own"
 
 def test_only_the_key(wrong_key, scheduler0_mock):
     assert (url(), os.environ["SCHEDULER0_API_KEY"]) == (scheduler0_mock.url, "wrong")
 
 def test_in_the_test(monkeypatch, scheduler0_mock):
-    monkeypatch.setenv("SCHEDULER0_BASE_URL", "own")
+    monkeypatch.setenv("SCHEDULER0_BASE_URL", "localhost/own")
 
 def test_more_worlds(scheduler0_mock, scheduler0_mock_worlds, scheduler0_mock_server):
     scheduler0_mock_worlds("a"), scheduler0_mock_server.world("shared")
@@ -242,3 +242,24 @@ def test_the_shells_proxy_gets_no_request_for_a_world(run, production, monkeypat
             assert os.environ["no_proxy"] == os.environ["NO_PROXY"] == "intranet,127.0.0.1"
     """, NO_PROXY="intranet", **{variable: production.url})
     assert (result.ret, production.seen) == (0, [])
+
+
+@pytest.mark.parametrize("url, arguments, outcome", [
+    ("https://user:hush@shop.invalid/api/v1", [], "failed"),
+    ("https://shop.invalid", [KEEP], "passed"),
+    ("http://localhost:7070", [], "passed"),
+])
+def test_a_url_of_another_machine_that_a_fixture_loads_stops_the_test(run, pytester, url, arguments, outcome):
+    (pytester.path / ".env").write_text(f"{URL}={url}\n")
+    result = run("""
+        import dotenv, pytest
+
+        @pytest.fixture
+        def settings(scheduler0_mock):
+            dotenv.load_dotenv(".env", override=True)
+
+        def test_it(settings):
+            pass
+    """, *arguments)
+    result.assert_outcomes(**{outcome: 1})
+    assert "hush" not in result.stdout.str()

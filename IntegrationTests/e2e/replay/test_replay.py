@@ -52,6 +52,7 @@ def receiver(scheduler0_mock):
         yield server
 
 
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_busy_world_replays_without_its_receiver(scheduler0_mock, receiver, assert_replays):
     world = scheduler0_mock
     world.fault("status", chance=0.5, where={"path": "/projects"})

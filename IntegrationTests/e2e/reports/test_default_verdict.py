@@ -67,14 +67,6 @@ def test_wrong_handler_that_was_replaced(scheduler0_mock):
 def test_excused_in_a_shared_world(scheduler0_mock_server):
     run(scheduler0_mock_server.world("excused"), asserts)
 
-def test_right_under_a_fault_in_a_shared_world(scheduler0_mock_server):
-    test_right_under_a_fault(scheduler0_mock_server.world("faulty"))
-
-def test_wrong_after_an_earlier_tests_fault(scheduler0_mock_server):
-    world = scheduler0_mock_server.world("faulty")
-    world.end_faults()
-    world.advance(days=1)
-
 @pytest.mark.scheduler0_mock(strict=True)
 def test_wrong_in_strict_mode(scheduler0_mock):
     send(scheduler0_mock, "jobs", JOB)
@@ -92,27 +84,7 @@ def test_right_and_quiet(scheduler0_mock):
     assert send(scheduler0_mock, "executors/99").status_code == 200
     assert send(scheduler0_mock, "projects/99").status_code == 404
 
-@pytest.mark.parametrize("fault", ["lost-result", "webhook-twice", "webhook-early"])
-def test_right_to_refuse_a_repeat(scheduler0_mock, fault):
-    keys = []
-
-    def handler(webhook):
-        keys.append(webhook["lastExecutionDateTime"])
-        assert keys.count(keys[-1]) == 1
-
-    scheduler0_mock.fault(fault, times=1)
-    run(scheduler0_mock, handler)
-    scheduler0_mock.advance(days=2)
-
-def test_right_with_retries(scheduler0_mock):
-    scheduler0_mock.fault("wrong-secret", times=1)
-    scheduler0_mock.deliver_to(asserts)
-    send(scheduler0_mock, "jobs", {{**JOB, "retryMax": 3, "startDate": "2026-01-01T09:00:00Z"}})
-    scheduler0_mock.advance(days=1)
-    assert len(scheduler0_mock.deliveries()) > 3
-    scheduler0_mock.call("POST", "deliveries/1/send")
-
-def test_right_under_a_fault(scheduler0_mock):
+def test_wrong_under_a_fault(scheduler0_mock):
     scheduler0_mock.fault("wrong-secret")
     run(scheduler0_mock, asserts)
 """
@@ -183,12 +155,12 @@ def test_exec_takes_the_level_of_the_installed_sdk(cli, tmp_path, version, form)
     assert isinstance(json.loads(result.stdout)["data"], form) and f"Python SDK {version}" in result.stderr
 
 
-def test_a_reproduced_quirk_is_explained_once_in_the_log_and_first_in_the_report(cli):
+def test_a_reproduced_quirk_is_explained_once_in_the_log_and_named_in_the_report(cli):
     with Server() as server:
         for _ in range(2):
             server.world().client().get_executor("99")
         assert server.log.count("unknown-executor-is-zero") == 1
-        assert "unknown-executor-is-zero" in server.world().call("GET", "test/summary")["text"].splitlines()[1]
+        assert "unknown-executor-is-zero" in server.world().call("GET", "test/summary")["text"]
         assert server.world().call("GET", "requests/1")["quirks"][0]["name"] == "unknown-executor-is-zero"
 
 

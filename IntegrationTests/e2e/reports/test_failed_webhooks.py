@@ -10,6 +10,10 @@ from support.receivers import receiver
 from scheduler0_mock import Server
 
 PAGE = b"<html><style>p { margin: 0 }</style><h1>Forbidden</h1><p>CSRF cookie not set.</p></html>"
+UNSERVED = {
+    "name": "shop", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:1/due", "webhookMethod": "POST",
+    "modifiedBy": "me",
+}
 
 
 @pytest.fixture(scope="module")
@@ -49,11 +53,11 @@ def judge(server, request):
             "delete": lambda: raw.ok("DELETE", "/api/v1/jobs/1", {"deletedBy": "me"}),
             "invoke": lambda: raw.api("POST", "executors/456/test-invoke", {"job": {"data": "x"}}),
             "fault": lambda: world.fault("slow", delay=0.001),
-            "end-faults": world.end_faults,
             "outcomes": lambda: world.outcomes(456, "success", then="live"),
             "short": lambda: world.settings(webhook_timeout=0.1),
             "sink": lambda: (world.deliver_to(None), world.sink("quickstart").answer(500)),
             "closed": lambda: world.deliver_to("http://127.0.0.1:1", "/due"),
+            "own-closed": lambda: (world.deliver_to(None), raw.api("PUT", "executors/456", UNSERVED)),
             "next-test": lambda: world.call("POST", "test/verdict", {"outcome": "passed", "continues": True}),
         }
         with receiver(respond) as application:
@@ -78,10 +82,16 @@ def judge(server, request):
     (["drop"], "job day", "", "the connection was closed"),
     (["hang"], "short job day", "", "no answer in time"),
     ([500], "job day fault delete", "", "got 500"),
-    ([200, 500], "fault job day end-faults next-test day", "", "got 500"),
+    ([200, 500], "job day next-test day", "", "got 500"),
     ([500], "job day", "webhook-new-field", "got 500"),
     ([500], "job day", "webhook-twice", "got 500"),
     ([401] * 3, "job day", "wrong-secret", "got 401"),
+    ([500], "fault job day", "", "got 500"),
+    ([500], "job outcomes week", "", "got 500"),
+    ([200, 500], "job day", "webhook-twice", "a repeated webhook of job 1, POST /due, got 500"),
+    ([200, "drop"], "job day", "webhook-twice", "the connection was closed"),
+    ([], "closed job day", "", "Start the application first"),
+    ([500], "invoke", "", "the webhook of a test invocation"),
 ])
 def test_a_failed_webhook_fails_the_test(judge, responses, steps, faults, words):
     verdict = judge(responses, steps, faults=faults)
@@ -90,10 +100,6 @@ def test_a_failed_webhook_fails_the_test(judge, responses, steps, faults, words)
 
 
 @pytest.mark.parametrize("responses, steps, options, faults, warns", [
-    ([500], "all fault job day", {}, "", True),
-    ([500], "fault job end-faults day", {}, "", True),
-    ([500], "job outcomes week", {}, "", True),
-    ([500], "job day", {"faults": {"new-field": {}}}, "", True),
     ([500], "job day", {"variant": "transient-503:listJobs"}, "", True),
     ([500], "job day", {"acceptDifferences": ["webhook-failed"]}, "", False),
     ([500], "job day", {"strict": False}, "", True),
@@ -102,8 +108,9 @@ def test_a_failed_webhook_fails_the_test(judge, responses, steps, faults, words)
     ([401, 401], "all job day", {}, "wrong-secret", False),
     ([], "all job day", {}, "webhook-status", False),
     ([], "all sink job day", {}, "", False),
-    ([], "all closed job day", {}, "", False),
-    ([500], "all invoke", {}, "", False),
+    ([500, 500], "all job day", {}, "wrong-secret", False),
+    ([], "all own-closed job day", {}, "", False),
+    ([], "all closed job day", {}, "webhook-refused", False),
 ])
 def test_these_fail_nothing(judge, responses, steps, options, faults, warns):
     verdict = judge(responses, steps, options, faults)

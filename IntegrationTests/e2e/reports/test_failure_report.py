@@ -39,6 +39,7 @@ def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
     for _ in range(2):
         send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2026-01-01T09:00:00Z"}])
     send(world, "GET", "/api/v1/jbos")
+    send(world, "GET", "/api/v1/features")
     world.sink("quickstart").answer(200, 422)
     world.advance(days=3)
     assert report(world).splitlines() == [
@@ -52,6 +53,7 @@ def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
         "  404 GET /jbos",
         "      404 page not found",
         '      did you mean GET /api/v1/jobs: "jbos" should be "jobs"?',
+        "  200 GET /features",
         "webhooks that arrived: 1 at the sink quickstart",
         "faults:",
         "  status: applied once, 0 left",
@@ -82,8 +84,7 @@ def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
     send(world, "POST", "/api/v1/jobs", [{**JOB, **dates}])
     assert "clocks differ" not in report(world)
     assert "clocks differ" not in report(world, "?applicationTime=2020-01-01T00:00:30Z")
-    *others, last = report(world, "?applicationTime=2020-06-01T00:00:00Z").splitlines()
-    assert "the application's shows 2020-06-01T00:00:00Z" in last and "clocks differ" not in "".join(others)
+    assert "clocks differ" not in report(world, "?applicationTime=2020-06-01T00:00:00Z")
     send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-06-02T00:00:00Z"}])
     text = report(world, "?applicationTime=2020-06-01T00:00:00Z")
     assert "sent 2020-06-02T00:00:00Z" in text.splitlines()[0] and text.count("clocks differ") == 1
@@ -100,10 +101,9 @@ def test_the_quirks_that_a_test_met_are_listed(scheduler0_mock):
     assert met() == []
     send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "0 9 * * *"}])
     send(scheduler0_mock, "GET", "/api/v1/jobs/1")
-    assert met() == ["cron-seconds-first,", "first-run-at-once"]
-    assert "as the real server does:\n  zero-dates" in report(scheduler0_mock)
-    send(scheduler0_mock, "GET", "/api/v1/healthcheck")
-    assert met() == ["cron-seconds-first,", "first-run-at-once,", "zero-dates,", "last-execution-unset"]
+    assert met() == ["zero-dates,", "last-execution-unset"]
+    assert "as production does:\n  first-run-at-once: " in report(scheduler0_mock)
+    assert "\n  cron-seconds-first: " in report(scheduler0_mock)
     scheduler0_mock.reset()
     assert met() == []
 
@@ -158,7 +158,7 @@ def test_repeats_share_a_line_and_refused_requests_stay(scheduler0_mock):
         send(scheduler0_mock, "GET", "/api/v1/projects/123")
     earlier, latest = report(scheduler0_mock).split("requests, the last 8:")
     assert earlier.count("400 POST /jobs") == 2 and "404 GET /jobs/23, and 22 like it" in earlier
-    assert latest.splitlines()[-1] == "  200 GET /projects/123, 30 times"
+    assert latest.splitlines()[-2] == "  200 GET /projects/123, 30 times"
 
 
 @pytest.mark.scheduler0_mock(seed={"extends": "quickstart", "accounts": [{"id": 123, "tokens": 0}]})

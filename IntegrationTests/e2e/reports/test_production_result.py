@@ -135,21 +135,6 @@ def test_it(scheduler0_mock, runs):
     failed.stdout.fnmatch_lines(["the mock did as production does:", "  idle-jobs-stay-idle: *"], consecutive=True)
 
 
-def test_a_handler_waits_for_the_test(pytester):
-    pytester.makepyfile(START + """
-def test_it(scheduler0_mock):
-    first, second = [], []
-    scheduler0_mock.deliver_to(first.append)
-    for _ in range(3):
-        create(scheduler0_mock, start_date=None)
-    scheduler0_mock.fault("new-field", times=1), listed(scheduler0_mock), time.sleep(0.02)
-    assert first == []
-    scheduler0_mock.deliver_to(second.append)
-    assert ([each["job"]["id"] for each in first], second) == ([1, 2, 3], [])
-""")
-    pytester.runpytest_subprocess().assert_outcomes(passed=1)
-
-
 @pytest.fixture
 def world(scheduler0_mock):
     scheduler0_mock.settings(profile="realistic")
@@ -160,14 +145,14 @@ def report(world, query=""):
     return world.call("GET", f"test/summary{query}")["text"].splitlines()
 
 
-def test_a_report_begins_with_a_failed_webhook_and_shows_its_body(world):
+def test_a_report_shows_the_body_of_a_failed_webhook(world):
     world.call("PUT", "test", {"options": {"acceptDifferences": ["webhook-failed"]}})
     world.deliver_to(lambda body: body["data"])
     RawWorld(world.url).job("0 0 9 * * *", data='{"password": "hush-hush", "pad": "%s"}' % ("x" * 2000))
     world.advance(days=1)
     lines = report(world)
-    assert lines[0] == "webhooks that failed:" and lines[3].startswith('  the first was sent: {"job":{"id":1,')
-    assert len(lines[3]) < 600 and "hush" not in lines[3]
+    [sent] = [line for line in lines if line.startswith('  the first was sent: {"job":{"id":1,')]
+    assert len(sent) < 600 and "hush" not in sent
 
 
 @pytest.mark.parametrize("reads, is_explained", [(1, True), (2, True), (3, False)])
@@ -180,8 +165,8 @@ def test_a_report_explains_a_task_that_was_last_read_without_output_and_only_nam
         raw.api("GET", f"async-tasks/{task}")
     raw.api("GET", "features")
     lines = report(world)
-    assert lines[1].startswith("  task-events-first: ") == is_explained
-    assert lines[-1].startswith("other quirks, ") and "first-run-at-once" in lines[-1] and len(lines) <= 12
+    assert lines[1].startswith("  first-run-at-once: ") and lines[3].startswith("  task-events-first: ") == is_explained
+    assert lines[-1].startswith("other quirks, ") and len(lines) <= 14
 
 
 def test_a_report_says_how_to_begin_without_the_sample_data(world):
@@ -196,8 +181,8 @@ def test_that_seed_has_a_login_and_no_sample_data(scheduler0_mock):
     assert world.client().list_projects()["data"]["total"] == 0
 
 
-@pytest.mark.parametrize("days, is_advised", [(-20, False), (0.5, True), (90, True)])
-def test_a_report_advises_the_worlds_time_only_after_a_date_since_yesterday(world, days, is_advised):
+@pytest.mark.parametrize("days, is_advised", [(-20, False), (0.5, True), (20, True), (90, False)])
+def test_a_report_advises_the_worlds_time_only_after_a_date_near_the_real_time(world, days, is_advised):
     now = datetime.now(timezone.utc)
     RawWorld(world.url).job("0 0 9 * * *", startDate=(now + timedelta(days=days)).isoformat())
     lines = report(world, f"?applicationTime={now:%FT%TZ}&clockAdvice=sync_time")

@@ -237,11 +237,10 @@ def test_a_quirk_that_only_the_test_meets_is_a_risk(sweep):
             client = scheduler0_mock.client()
             schedule(client)
             scheduler0_mock.advance(days=1)
-            rows = client._get("/executions?state=success")["data"]["executions"]
-            assert rows and all(row["uniqueId"] for row in rows)
+            assert "model" in client._get("/ai/settings")["data"]
         """
     )
-    assert "real-server:outcomes-have-no-identity" in risks(result.stdout), result.stdout
+    assert "real-server:settings-without-model" in risks(result.stdout), result.stdout
     assert "only the test's own calls meet this quirk" in result.stdout
 
 

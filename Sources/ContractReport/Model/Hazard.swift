@@ -1,5 +1,6 @@
 /// A mistake that a test does not notice, and that fails in production. Most are warnings, also in strict mode.
 package enum Hazard: String, CaseIterable, Sendable {
+    case clocksDiffer = "clocks-differ"
     /// Its findings have the kind `ignored`.
     case ignoredInput = "ignored-input"
     case oldPath = "old-path"
@@ -10,18 +11,20 @@ package enum Hazard: String, CaseIterable, Sendable {
     case riskyPrompt = "risky-prompt"
     /// Its findings have the kind `route`, because it is also a violation of the OpenAPI document.
     case unknownRoute = "unknown-route"
+    /// A test has ended while a webhook was due for its handler. No option makes it a failure.
+    case unsentWebhook = "unsent-webhook"
     case webhookFailed = "webhook-failed"
 
     /// - Parameter subject: Findings about the same subject are grouped.
     package func finding(about subject: String, _ message: String, advice: String) -> Finding {
         var finding = Finding(.hazard, cause: "\(rawValue) \(subject)", message: message, advice: advice)
-        if self == .missingHandler || self == .webhookFailed { finding.standing = .grave }
+        if [.clocksDiffer, .missingHandler, .webhookFailed].contains(self) { finding.standing = .grave }
         return finding
     }
 
     fileprivate static let causeOfInvitedFailure = "\(webhookFailed.rawValue) invited "
 
-    /// A webhook that has failed after its test asked for trouble. No option makes that a failure.
+    /// A webhook that has failed under a sweep's variant. The sweep judges that, so no option makes it a failure.
     package static func invitedFailure(about subject: String, _ message: String) -> Finding {
         Finding(.hazard, cause: causeOfInvitedFailure + subject, message: message, advice: nil)
     }
@@ -47,7 +50,10 @@ extension Finding {
     package var isRiskyPrompt: Bool { name == Hazard.riskyPrompt.rawValue }
 
     /// Whether it is a hazard that production may not have.
-    var isDoubtful: Bool { isRiskyPrompt || summary?.cause.hasPrefix(Hazard.causeOfInvitedFailure) == true }
+    var isDoubtful: Bool {
+        isRiskyPrompt || name == Hazard.unsentWebhook.rawValue
+            || summary?.cause.hasPrefix(Hazard.causeOfInvitedFailure) == true
+    }
 
     /// Whether it is a warning under every option.
     package var neverFails: Bool { uncheckedAPI != nil || isDoubtful }

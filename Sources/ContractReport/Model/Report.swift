@@ -208,7 +208,9 @@ package struct Report: Sendable {
 
     package mutating func add(strictFailures failures: [StrictFailure]) {
         for failure in failures where strictFailures.count < findingLimit {
-            let isKnown = strictFailures.contains { ($0.kind, $0.cause) == (failure.kind, failure.cause) }
+            let isKnown = strictFailures.contains {
+                $0.kind == failure.kind && $0.cause == failure.cause && $0.advice == failure.advice
+            }
             if !isKnown { strictFailures.append(failure) }
         }
     }

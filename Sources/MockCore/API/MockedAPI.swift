@@ -66,6 +66,8 @@ protocol MockedAPI: AnyObject {
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary])
     /// The rows of `listJobs` for those of these jobs that exist.
     func summaries(of jobs: [Int64], _ db: Database) throws -> [JobSummary]
+    /// The date before which the job does not run, if it has one.
+    func start(of job: Int64, _ db: Database) throws -> Instant?
     /// Returns nil if the change removed the job.
     func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary?
     /// Has the effect of this API's own DELETE.

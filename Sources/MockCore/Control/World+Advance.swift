@@ -35,13 +35,17 @@ extension World {
         var advance = Advance(from: engine.clock.latest, target: target)
         advance.waitsForWorkers = body.flag("waitForWorkers")
         engine.begin(advance)
+        if target > advance.from { engine.sinceLoad.hasAdvanced = true }
     }
 
     /// Lists the runs that an advance would cause with the current jobs. It neither moves the clock nor runs a job.
     func forecast(_ body: ControlValues) throws -> HTTPResponse {
         let target = try target(body)
         try checkExtent(until: target)
-        let jobs = try engine.upcoming(until: target)
+        var jobs = try engine.upcoming(until: target)
+        // An advance counts the runs that it begins.
+        for index in jobs.indices where jobs[index].hasBegun { jobs[index].instants.removeFirst() }
+        jobs.removeAll(where: \.instants.isEmpty)
         return ControlResponse.json([
             "from": .string(engine.clock.latest.rfc3339()), "to": .string(target.rfc3339()),
             "fired": .int(Int64(jobs.reduce(0) { $0 + $1.instants.count })),

@@ -7,9 +7,6 @@ extension World {
 
     package func noteEndOfTest(excusing paths: [String]) { engine.setUps.noteEndOfTest(excusing: paths) }
 
-    /// Whether a fault is on that is not a standing one.
-    package var hasOwnFault: Bool { engine.faults.active.contains { !options.faults.contains($0.name) } }
-
     /// Says that these faults need not take effect.
     package func excuse(faults names: [String]) { for name in names { engine.setUps.use(.fault(name)) } }
 }

@@ -50,6 +50,11 @@ extension FlaskAPScheduler: MockedAPI {
         }
     }
 
+    func start(of job: Int64, _ db: Database) throws -> Instant? {
+        let trigger = try FlaskJob.find(number: job, db).flatMap { try? JSON.parse($0.trigger) }
+        return (trigger?["run_date"] ?? trigger?["start_date"])?.stringValue.flatMap { Instant(text: $0, in: .utc) }
+    }
+
     private func summary(_ job: FlaskJob, lastCall: PastRun?, _ db: Database) throws -> JobSummary {
         let trigger = (try? JSON.parse(job.trigger)) ?? .null
         let reason = try FlaskRuns(api: self, db: db).reason(job.number)

@@ -1,3 +1,4 @@
+import MockEngine
 import Scheduler0MockUserInput
 import WireJSON
 
@@ -10,22 +11,21 @@ struct Forwarding {
     let base: String
     let path: String?
     let secret: String?
-    /// Whether the receiver runs on the test's own thread, and so takes one webhook at a time.
-    let isInProcess: Bool
+    let receiver: Delivery.Receiver
 
     /// Reads the body of `PUT /__admin/forwarding`.
     init(_ body: ControlValues) throws(ControlError) {
         do { base = try BaseURL(body.text("to") ?? "").withLogin } catch { throw .body("to: \(error)") }
         path = body.text("path")
         secret = body.text("webhookSecret")
-        isInProcess = body.flag("inProcess")
+        receiver = body.flag("inProcess") ? .handlerInTest : .handlerAtURL
         if let path, !path.hasPrefix("/") {
             throw .body("path \"\(path)\" does not start with a slash", hint: "as in /hooks/due")
         }
     }
 
     var json: JSON {
-        var body: JSONObject = ["to": .string(base), "inProcess": .bool(isInProcess)]
+        var body: JSONObject = ["to": .string(base), "inProcess": .bool(receiver == .handlerInTest)]
         if let path { body["path"] = .string(path) }
         if let secret { body["webhookSecret"] = .string(secret) }
         return .object(body)

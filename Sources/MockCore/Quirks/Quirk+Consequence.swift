@@ -11,7 +11,7 @@ extension Quirk {
 
     private static let ofRunsAndData: Set<Quirk> = [
         .cronSecondsFirst, .firstRunAtOnce, .firstRunAtStartDate, .zuluDatesAreLocal, .plannedRunStays,
-        .idleJobsStayIdle, .retriesOfRetries, .attemptsArePaid, .executionsNeverRenewed, .deletedJobsComeBack,
+        .idleJobsStayIdle, .retriesOfRetries, .executionsNeverRenewed, .deletedJobsComeBack,
         .deletedExecutorsWork, .executorUpdateClears, .pullListsInactiveJobs, .bodyIdWins, .cleanupRetiresJobs,
         .snakeCaseSettingsOnly, .schedulerNeverRecovers, .repeatedHourRunsTwice, .cronSearchFiveYears,
         .reportedJobsStayActive, .reportTimesNeedOffset, .updateSkipsZeroValues, .anyPathIsRestored, .runsAfterEndDate,

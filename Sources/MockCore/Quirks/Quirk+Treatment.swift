@@ -23,7 +23,8 @@ extension Quirk {
             .runningJobsAreRequeued:
             .harms
         case .cleanupRetiresJobs, .updateReplacesJob: .harmsAboveFirstLevel
-        case .deletedJobsReadable, .pullListsInactiveJobs, .newJobsAreUnlisted: .reproducedInTests
+        case .deletedJobsReadable, .pullListsInactiveJobs, .newJobsAreUnlisted, .outcomesHaveNoIdentity:
+            .reproducedInTests
         case .executorRequired, .jobCreatorRequired, .pastDatesRefused, .retryMaxThree, .specImmutable,
             .updateNeedsProject, .scopesRequired, .accountHeaderEverywhere:
             .refusedInProduction
@@ -33,8 +34,7 @@ extension Quirk {
         case .executionsNeverRenewed, .monthsOfThirtyDays, .promptSizesLast, .followersAnswerTwice, .restoreKeepsClock,
             .emptyPageIsNull, .unusualClockChanges:
             .unseen
-        case .doubleBody, .nullBreaksOff, .negativeLimitBreaksOff, .negativeRetriesAccepted,
-            .outcomesHaveNoIdentity:
+        case .doubleBody, .nullBreaksOff, .negativeLimitBreaksOff, .negativeRetriesAccepted:
             .violatesDocument
         default: .reproduced
         }

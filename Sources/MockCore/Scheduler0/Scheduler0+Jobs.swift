@@ -25,6 +25,8 @@ extension Scheduler0 {
         return try jobs.compactMap { try StoredJob.find($0, in: db) }.map { try summary($0, db) }
     }
 
+    func start(of job: Int64, _ db: Database) throws -> Instant? { try StoredJob.find(job, in: db)?.startDate }
+
     private func summary(_ job: StoredJob, _ db: Database) throws -> JobSummary {
         let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.id)
         let executor = try db.first("SELECT name, type FROM executors WHERE id = ?", [job.executorID]) {

@@ -109,7 +109,7 @@ package final class CheckpointCoder {
             world.scheduler0.quirkState.taskEvents[task] = state
         }
         world.scheduler0.quirkState.otherJobs = .init(json: json["otherJobs"] ?? [])
-        world.scheduler0.quirkState.unlistedJobs = UnlistedJobs(json: json["unlistedJobs"] ?? [])
+        world.scheduler0.quirkState.unlistedJobs = UnlistedJobs(json: json["unlistedJobs"] ?? [], wall: wall)
         return try Snapshot(of: world)
     }
 

@@ -26,7 +26,8 @@ extension World {
         }
         let (url, own) = (URLParts(target), URLParts(sinks))
         // The server responds to an unclean path with a redirect.
-        guard !delivery.isForwarded, url.hostAndPort == own.hostAndPort, url.isHTTP, own.usesTLS || !url.usesTLS,
+        guard delivery.receiver == .executor, url.hostAndPort == own.hostAndPort, url.isHTTP,
+            own.usesTLS || !url.usesTLS,
             URLParts.cleaned(path: url.path) == nil, let name = url.sinkName,
             url.worldName == own.worldName || isAlias(url.worldName)
         else { return nil }

@@ -8,9 +8,8 @@ extension World {
         let query = "SELECT \(StoredExecutor.columns) FROM executors WHERE id = ? AND date_deleted IS NULL"
         let executor = try engine.store.access { try $0.first(query, [delivery.cause.executorID], StoredExecutor.init) }
         guard let executor, executor.type == .webhookURL else { return again(delivery, at: engine.clock.latest) }
-        let wasAwaited = delivery.headers.contains { $0.name == Delivery.urgentHeader }
         var copy = WebhookCall(executor: executor, api: scheduler0)
-            .delivery(id: delivery.id, body: (try? JSON.parse(delivery.body)) ?? .null, isAwaited: wasAwaited)
+            .delivery(id: delivery.id, body: (try? JSON.parse(delivery.body)) ?? .null)
         (copy.body, copy.cause) = (delivery.body, delivery.cause)
         return again(copy, at: engine.clock.latest)
     }

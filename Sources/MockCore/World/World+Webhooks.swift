@@ -48,13 +48,18 @@ extension World {
 
     /// Whether the webhooks of any executor, even a deleted one, go to the target of `PUT forwarding`.
     package var hasForwardedExecutor: Bool {
-        webhookExecutors.contains { scheduler0.webhookDestination(of: $0).isForwarded }
+        webhookExecutors.contains { scheduler0.webhookDestination(of: $0).receiver.isHandler }
+    }
+
+    /// Whether this webhook would have gone to the target of `PUT forwarding`, if that had been given a path.
+    package func missesHandler(_ delivery: Delivery) -> Bool {
+        shared.forwarding != nil && delivery.receiver == .executor && delivery.cause.executorID == Forwarding.executorID
     }
 
     /// Whether all webhooks that are meant for this sink go to the target of `PUT forwarding` instead.
     package func isForwarded(sink name: String) -> Bool {
         let executors = webhookExecutors.filter { URLParts(engine.absolute($0.webhookURL)).sinkName == name[...] }
-        return !executors.isEmpty && executors.allSatisfy { scheduler0.webhookDestination(of: $0).isForwarded }
+        return !executors.isEmpty && executors.allSatisfy { scheduler0.webhookDestination(of: $0).receiver.isHandler }
     }
 
     private var webhookExecutors: [StoredExecutor] {

@@ -181,7 +181,7 @@ package final class World {
         copy.cause.at = time
         copy.headers = delivery.headers.map { $0.name == Delivery.timeHeader ? ($0.name, "\(copy.cause.at)") : $0 }
         (copy.fault, copy.cause.faults) = (nil, [])
-        (copy.copies, copy.isCopy, copy.isManual) = (nil, false, false)
+        (copy.copies, copy.purpose) = (nil, .run)
         return engine.withFaults(copy)
     }
 

@@ -19,6 +19,8 @@ enum ControlTable {
         "loadTestSeed": .init(.server(TestControl.loadSeed)),
         "resolveTestSettings": .init(.server(TestControl.settings)),
         "judgeTest": .init(.server(TestVerdict.respond)),
+        "reportHandlerError": .init(.server(TestVerdict.noteHandlerError)),
+        "beginTeardown": .init(.server(TestVerdict.beginTeardown)),
         "checkDecoded": .init(.server(DecodedCheck.respond)),
         "getTestReport": .init(.server(TestControl.testReport)),
         "getTestSummary": .init(.server(TestSummary.respond)),
@@ -57,7 +59,7 @@ enum ControlTable {
         // Executors and sinks
         "listLocalExecutors": .init(.core(JobControl.listLocalExecutors)),
         "getOutcomes": .init(.core(OutcomeControl.getOutcomes)),
-        "setOutcomes": .init(.core(OutcomeControl.setOutcomes), .asksForTrouble),
+        "setOutcomes": .init(.core(OutcomeControl.setOutcomes)),
         "forgetOutcomes": .init(.core(OutcomeControl.forgetOutcomes)),
         "getSink": .init(.core(SinkControl.getSink), .usesSink),
         "setSinkAnswers": .init(.core(SinkControl.setSinkAnswers), .usesSink),
@@ -70,7 +72,7 @@ enum ControlTable {
         // Faults
         "listFaults": .init(.core(FaultControl.listFaults)),
         "listFaultCatalogue": .init(.core(FaultControl.listFaultCatalogue), isRecorded: false),
-        "setFault": .init(.core(FaultControl.setFault), .asksForTrouble, event: "fault"),
+        "setFault": .init(.core(FaultControl.setFault), event: "fault"),
         "addStandingFaults": .init(.core(FaultControl.addStandingFaults), event: "fault"),
         "endFault": .init(.core(FaultControl.endFault), event: "fault"),
         "endFaults": .init(.core(FaultControl.endFaults), event: "fault"),

@@ -12,7 +12,9 @@ enum WorldControl {
         let handler: @Sendable (WorldTurn) -> HandlerResult = { turn in
             turn.world.control(call, by: run, loadsSeed: properties.loadsSeed, wall: turn.wall)
         }
-        guard properties.movesClock else { return await actor.resolve(writes: call.operation.method != "GET", handler) }
+        guard properties.movesClock, !call.body.flag("dryRun") else {
+            return await actor.resolve(writes: call.operation.method != "GET", handler)
+        }
         // Setting the clock forward may start runs. The response waits for their webhooks, as that of an advance does.
         return await actor.moveClock(thenAwaitingDeliveries: properties.effect == .setsClock, handler)
     }

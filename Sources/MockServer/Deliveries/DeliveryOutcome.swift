@@ -32,6 +32,14 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
 
 /// The outcome of a delivery, with the receiver's response.
 struct Delivered: Sendable {
+    /// Whether the last request had a connection to its receiver.
+    enum Contact: Sendable {
+        /// The mock has simulated the outcome, or may not call that host.
+        case notTried
+        case failed
+        case made
+    }
+
     let outcome: DeliveryOutcome
     var headers: Headers = []
     /// The part of the body that arrived within the limits on time and size.
@@ -40,8 +48,7 @@ struct Delivered: Sendable {
     /// Says where the outcome came from, if that is not the webhook's own URL. It is stored because masking it searches
     /// both bodies for secrets.
     var redirectNote: String?
-    /// Whether its last request had a connection to a receiver. A simulated outcome has none.
-    var hadConnection = false
+    var contact = Contact.notTried
 
     mutating func setRedirects(_ redirects: [Redirect], of delivery: Delivery) {
         self.redirects = redirects

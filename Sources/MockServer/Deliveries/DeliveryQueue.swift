@@ -13,52 +13,60 @@ struct DeliveryQueue {
     private static let oneAtATime = "one at a time"
 
     private struct Receiver {
-        /// Deliveries that are ready or open.
+        /// Deliveries that are ready or have started.
         var underWay = 0
         var waiting = CircularBuffer<Delivery>(initialCapacity: 1)
-    }
-
-    private struct Open {
-        let receiver: String
-        let task: Task<Void, Never>
     }
 
     /// The key is the whole URL, because a server may hang at one path and work at another.
     private var receivers: [String: Receiver] = [:]
     /// The deliveries that can start now.
     private var ready = CircularBuffer<Delivery>(initialCapacity: 1)
-    private var open: [Delivery.ID: Open] = [:]
+    /// The key of the receiver of each delivery that is ready or has started.
+    private var underWay: [Delivery.ID: String] = [:]
+    private var tasks: [Delivery.ID: Task<Void, Never>] = [:]
     /// The world's generation when unwanted deliveries were last dropped.
     var generation = 0
 
-    var taskCount: Int { open.count }
+    var taskCount: Int { tasks.count }
     /// Whether one of the webhooks that go one at a time is under way, such as one for a test's handler.
     var isTurnTaken: Bool { receivers[Self.oneAtATime] != nil }
 
     /// How many deliveries each of this many receivers gets at once.
     static func share(among count: Int) -> Int { max(1, min(largestShare, allShares / max(1, count))) }
 
-    private static func receiver(of delivery: Delivery) -> String {
-        delivery.isInProcess || delivery.waitsItsTurn ? oneAtATime : delivery.url
-    }
-
-    mutating func append(_ deliveries: [Delivery]) {
+    /// - Parameter isClockFrozen: If so, the application gets its webhooks one at a time, as a test's process always does.
+    mutating func append(_ deliveries: [Delivery], isClockFrozen: Bool) {
         for delivery in deliveries {
-            let receiver = Self.receiver(of: delivery)
+            let takesTurn = isClockFrozen ? delivery.receiver != .executor : delivery.receiver == .handlerInTest
+            let receiver = takesTurn ? Self.oneAtATime : delivery.url
             receivers[receiver, default: Receiver()].waiting.append(delivery)
             callNext(at: receiver)
         }
     }
 
+    /// Lets a webhook start that waits for its turn.
+    mutating func skipTurn(_ id: Delivery.ID) {
+        guard let index = receivers[Self.oneAtATime]?.waiting.firstIndex(where: { $0.id == id }),
+            let delivery = receivers[Self.oneAtATime]?.waiting.remove(at: index)
+        else { return }
+        admit(delivery, at: Self.oneAtATime)
+    }
+
     /// Removes and returns the next delivery that can start.
     mutating func popStartable() -> Delivery? { ready.popFirst() }
 
-    mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>) {
-        open[delivery.id] = Open(receiver: Self.receiver(of: delivery), task: task)
+    mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>) { tasks[delivery.id] = task }
+
+    mutating func deliveryCompleted(_ id: Delivery.ID) {
+        tasks[id] = nil
+        if let receiver = underWay.removeValue(forKey: id) { makeRoom(at: receiver) }
     }
 
-    mutating func deliveryCompleted(_ delivery: Delivery) {
-        if open.removeValue(forKey: delivery.id) != nil { makeRoom(at: Self.receiver(of: delivery)) }
+    private mutating func admit(_ delivery: Delivery, at receiver: String) {
+        receivers[receiver]?.underWay += 1
+        underWay[delivery.id] = receiver
+        ready.append(delivery)
     }
 
     private mutating func makeRoom(at receiver: String) {
@@ -73,8 +81,7 @@ struct DeliveryQueue {
         while receivers[receiver, default: Receiver()].underWay < share,
             let next = receivers[receiver]?.waiting.popFirst()
         {
-            receivers[receiver]?.underWay += 1
-            ready.append(next)
+            admit(next, at: receiver)
         }
     }
 
@@ -83,12 +90,12 @@ struct DeliveryQueue {
         for receiver in receivers.keys { receivers[receiver]?.waiting.removeAll { isUnwanted($0.id) } }
         let dropped = ready.filter { isUnwanted($0.id) }
         ready.removeAll { isUnwanted($0.id) }
-        for delivery in dropped { makeRoom(at: Self.receiver(of: delivery)) }
-        for (id, open) in open where isUnwanted(id) { open.task.cancel() }
+        for delivery in dropped { deliveryCompleted(delivery.id) }
+        for (id, task) in tasks where isUnwanted(id) { task.cancel() }
     }
 
     mutating func cancel() {
-        for open in open.values { open.task.cancel() }
+        for task in tasks.values { task.cancel() }
         self = DeliveryQueue()
     }
 }

@@ -9,6 +9,14 @@ struct DeliveryRequest: Sendable {
         case withheld(host: String)
         case unlisted(reason: String)
 
+        /// Whether the mock itself has kept the request from its host.
+        var isAboutHost: Bool {
+            switch self {
+            case .withheld, .unlisted: true
+            case .tooMany, .badLocation: false
+            }
+        }
+
         var description: String {
             switch self {
             case .tooMany(let limit): "stopped after \(limit) redirects"

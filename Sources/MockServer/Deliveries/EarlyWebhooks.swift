@@ -33,11 +33,11 @@ final class EarlyWebhooks {
 
     /// Returns when the receiver has responded, or after `longestHold`. The delivery then continues in the background.
     private func send(_ early: EarlyWebhook, through actor: isolated WorldActor) async {
-        var urgent = early.delivery.twin.setting(Delivery.urgentHeader, to: "true")
+        var twin = early.delivery.twin
         // The world has given it no ID, and a recording needs a different one for each webhook under way.
-        while !unanswered.insert(urgent.id).inserted { urgent.id -= 1 }
-        let delivery = early.isLoggedWithRun ? actor.prepared(urgent) : urgent
-        let run = EarlyWebhook.RunID(urgent)
+        while !unanswered.insert(twin.id).inserted { twin.id -= 1 }
+        let delivery = early.isLoggedWithRun ? actor.prepared(twin) : twin
+        let run = EarlyWebhook.RunID(twin)
         let sinkResponse = actor.hand(delivery, by: actor.route(of: delivery))
         let (ends, end) = AsyncStream<Void>.makeStream()
         let outcome = Task {

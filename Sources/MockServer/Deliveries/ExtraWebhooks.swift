@@ -14,10 +14,10 @@ struct ExtraWebhooks {
         var own = Delivered(outcome: .cancelled)
         while true {
             let start = clock.uptime
-            let delivered = await world.send(request, sinkResponse: request.isCopy ? nil : sinkResponse)
-            if !request.isCopy { own = delivered }
+            let delivered = await world.send(request, sinkResponse: request.purpose.isCopy ? nil : sinkResponse)
+            if !request.purpose.isCopy { own = delivered }
             if world.turn.hasDropped(delivery, since: generation) { return own }
-            if request.isCopy { world.report(request, delivered, since: start) }
+            if request.purpose.isCopy { world.report(request, delivered, since: start) }
             guard let next = delivery.request(after: request, delivered) else { return own }
             request = next
         }
@@ -30,7 +30,7 @@ struct ExtraWebhooks {
         let paired = delivery.paired
         let start = clock.uptime
         let generation = world.turn.world.generation
-        let twin = Task { await world.send(paired.twin.asCopy) }
+        let twin = Task { await world.send(paired.twin.sent(as: .copy)) }
         let first = await world.send(paired, sinkResponse: sinkResponse)
         let second = await withTaskCancellationHandler {
             await twin.value
@@ -38,7 +38,9 @@ struct ExtraWebhooks {
             twin.cancel()
         }
         let (own, copy) = Delivered.ownAndCopy(of: first, second)
-        if !world.turn.hasDropped(delivery, since: generation) { world.report(delivery.asCopy, copy, since: start) }
+        if !world.turn.hasDropped(delivery, since: generation) {
+            world.report(delivery.sent(as: .copy), copy, since: start)
+        }
         return own
     }
 
@@ -63,33 +65,35 @@ extension Delivery {
     private static let wrongSecret = "not-the-secret"
 
     /// Forged copies come before the webhook itself.
-    var firstRequest: Delivery { copies == .forged ? setting(Self.secretHeader, to: Self.wrongSecret).asCopy : self }
+    var firstRequest: Delivery { copies == .forged ? forged(secret: Self.wrongSecret) : self }
 
     /// What follows one of this webhook's requests. A refused copy with a wrong secret is followed by one without any,
     /// and a webhook is repeated only if it was accepted.
     func request(after last: Delivery, _ delivered: Delivered) -> Delivery? {
         let isAccepted = delivered.outcome.succeeded
-        guard last.isCopy else { return copies == .repeated && isAccepted ? asCopy : nil }
+        guard last.purpose.isCopy else { return copies == .repeated && isAccepted ? sent(as: .copy) : nil }
         guard copies == .forged else { return nil }
         let hadSecret = last.headers.contains { $0.name == Self.secretHeader }
-        return hadSecret && !isAccepted ? setting(Self.secretHeader, to: nil).asCopy : self
+        return hadSecret && !isAccepted ? forged(secret: nil) : self
     }
 
     /// The webhook as one of two that overlap.
-    var paired: Delivery { setting(Self.urgentHeader, to: "pair") }
+    var paired: Delivery { receiver == .handlerInTest ? setting(Self.pairHeader, to: "true") : self }
+
+    private func forged(secret: String?) -> Delivery { setting(Self.secretHeader, to: secret).sent(as: .forgery) }
 
     /// - Parameter value: Nil removes the header.
-    func setting(_ header: String, to value: String?) -> Delivery {
+    private func setting(_ header: String, to value: String?) -> Delivery {
         var changed = self
         changed.headers.removeAll { $0.name == header }
         if let value { changed.headers.append((name: header, value: value)) }
         return changed
     }
 
-    var asCopy: Delivery {
-        var copy = self
-        (copy.isCopy, copy.isManual) = (true, false)
-        return copy
+    func sent(as purpose: Purpose) -> Delivery {
+        var changed = self
+        changed.purpose = purpose
+        return changed
     }
 
     /// A copy with its own ID, so that a recording can tell it from the original while both are under way.

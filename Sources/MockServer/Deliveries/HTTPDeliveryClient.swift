@@ -39,6 +39,7 @@ struct HTTPDeliveryClient: Sendable {
     func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
         var redirects: [Redirect] = []
         var delivered: Delivered
+        var isAllowed = true
         let connections = Atomic(0)
         do {
             delivered = try await follow(delivery, within: timeout?.duration ?? Self.longestWait, &redirects) {
@@ -46,11 +47,12 @@ struct HTTPDeliveryClient: Sendable {
             }
         } catch {
             delivered = Delivered(outcome: Self.outcome(of: error))
+            isAllowed = (error as? DeliveryRequest.RequestError)?.isAboutHost != true
         }
         delivered.setRedirects(redirects, of: delivery)
         // After the last redirect that the limit allows, no further request is made.
         let requests = min(redirects.count + 1, Self.redirectLimit)
-        delivered.hadConnection = connections.load(ordering: .relaxed) >= requests
+        if isAllowed { delivered.contact = connections.load(ordering: .relaxed) >= requests ? .made : .failed }
         return delivered
     }
 
@@ -78,7 +80,7 @@ struct HTTPDeliveryClient: Sendable {
 
     /// Throws if the server may not connect to the host of `url`. Every webhook and every redirect passes here.
     private func admit(_ url: String, of delivery: Delivery) async throws(DeliveryRequest.RequestError) {
-        let target = delivery.isForwarded ? HTTPAddress(delivery.url)?.server : nil
+        let target = delivery.receiver == .executor ? nil : HTTPAddress(delivery.url)?.server
         guard let server = HTTPAddress(url)?.server else { return }
         if hosts.includes(server, forwardingTo: target) {
             guard hosts.dependsOnFullName(of: server, forwardingTo: target), let name = await server.fullName(),
@@ -102,7 +104,7 @@ struct HTTPDeliveryClient: Sendable {
                 request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
                 reading: Self.reading)
             // Both ends of a connection to a test package are ours. A redirect may lead to any other server.
-            sent.keepsConnection = delivery.isInProcess && redirects.isEmpty
+            sent.keepsConnection = delivery.receiver == .handlerInTest && redirects.isEmpty
             sent.onConnection = onConnection
             let eventLoop = sent.keepsConnection ? MoveThread.current?.eventLoop : nil
             var answer = try await client.send(sent, within: limit - clock.uptime, on: eventLoop)

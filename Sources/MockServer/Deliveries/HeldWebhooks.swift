@@ -1,60 +1,91 @@
 import MockCore
 
-/// Under a frozen clock, keeps the webhooks for a handler in the test's process until the test waits for them, so that
-/// the handler never races with the test. It lives inside the world's actor.
+/// Under a frozen clock, a handler gets its due webhooks when the test next waits for the world, and before that request
+/// is served. So the handler never races with the test. It lives inside the world's actor.
 final class HeldWebhooks {
-    /// A test may wait for its handler by means of its own, which the server cannot see.
-    private static let longestHold = Duration.seconds(2)
+    /// A test may wait for its handler by its own means, or make its request with a lock that the handler needs. The
+    /// server can see neither, so this limits both the hold and the wait of a request.
+    private static let patience = Duration.seconds(2)
 
-    /// The number of control calls in which a test waits for its webhooks.
-    var waitingCalls = 0
-    private var held: [Delivery] = []
+    private(set) var deliveries: [Delivery] = []
+    /// The number of requests and control calls that wait for webhooks.
+    private var waitingCalls = 0
+    /// Those among them that go on when no handler is under way.
+    private var sleepers: [Sleeper] = []
     private var timer: Task<Void, any Error>?
-
-    var isEmpty: Bool { held.isEmpty }
+    /// Whether the held webhooks belong to a test that has ended. Only a move of the clock or a wait sends those.
+    private var isOfEndedTest = false
 
     /// Returns the deliveries that may start, in their order.
     ///
-    /// - Parameter holds: Whether new ones for a test's handler have to wait, unless a call waits for them.
+    /// - Parameter holds: Whether new ones for a handler have to wait, unless a call waits for them.
     func pass(_ launched: [Delivery], holds: Bool, in actor: isolated WorldActor) -> [Delivery] {
-        guard waitingCalls == 0, holds || !held.isEmpty else { return held.isEmpty ? launched : take() + launched }
-        held += launched.filter(\.isInProcess)
-        if !held.isEmpty, timer == nil, actor.followsClock {
+        guard waitingCalls == 0, holds || !deliveries.isEmpty else { return launched }
+        deliveries += launched.filter(\.receiver.isHandler)
+        if !deliveries.isEmpty, timer == nil, !isOfEndedTest, actor.followsClock {
             timer = Task {
-                try await Task.sleep(for: Self.longestHold)
+                try await Task.sleep(for: Self.patience)
                 try Task.checkCancellation()
-                let overdue = take().map { $0.setting(Delivery.urgentHeader, to: "true") }
-                actor.webhooks.start(overdue, in: actor)
+                release(in: actor)
             }
         }
-        return launched.filter { !$0.isInProcess }
+        return launched.filter { !$0.receiver.isHandler }
     }
 
-    /// Returns whether the call waits for webhooks. The caller must then lower `waitingCalls` at its end.
-    func release(for call: ControlCall, _ properties: ControlProperties, in actor: isolated WorldActor) async -> Bool {
-        let changesHandler = properties.effect == .setsForwarding && !isEmpty
-        guard properties.movesClock || changesHandler || call.parameters.has("atLeast") else { return false }
+    /// Call this before a request to a mocked API. One that arrives during a webhook may be the handler's own.
+    func sendBeforeRequest(in actor: isolated WorldActor) async {
+        guard !isOfEndedTest, actor.moves.gate.webhooksInProgress.isEmpty else { return }
+        await sendAndWait(atMost: Self.patience, in: actor)
+    }
+
+    /// Runs a control call, after the webhooks that have to precede it.
+    func send(
+        before call: ControlCall, _ properties: ControlProperties, in actor: isolated WorldActor,
+        _ run: () async -> HTTPResponse
+    ) async -> HTTPResponse {
+        // The old handler gets the webhooks that were meant for it.
+        if properties.effect == .setsForwarding, !isOfEndedTest { await sendAndWait(atMost: nil, in: actor) }
+        guard properties.waitsForRuns(call) else { return await run() }
         waitingCalls += 1
-        if !isEmpty { actor.webhooks.start(in: actor) }
-        // The old handler gets the webhooks that were meant for it. A move begins by waiting for them.
-        if changesHandler {
-            _ = await actor.moveClock(thenAwaitingDeliveries: false) { _ in .response(ControlResponse.done) }
-        }
-        return true
+        defer { waitingCalls -= 1 }
+        // A move begins by waiting for all webhooks.
+        if properties.movesClock { release(in: actor) } else { await sendAndWait(atMost: Self.patience, in: actor) }
+        return await run()
     }
 
-    /// Ends the hold if this webhook is part of it. A replay has no timer, and calls this when its recording says so.
-    func release(_ id: Delivery.ID, in actor: isolated WorldActor) {
-        if held.contains(where: { $0.id == id }) { actor.webhooks.start(take(), in: actor) }
+    /// In a replay, the recording says when each webhook is sent.
+    private func sendAndWait(atMost limit: Duration?, in actor: isolated WorldActor) async {
+        guard !deliveries.isEmpty, actor.followsClock, !actor.isStopped else { return }
+        let sleeper = Sleeper()
+        sleepers.append(sleeper)
+        waitingCalls += 1
+        defer { waitingCalls -= 1 }
+        release(in: actor)
+        await sleeper.sleep(atMost: limit)
+    }
+
+    /// Call this when no handler is under way.
+    func wakeRequests() { for sleeper in exchange(&sleepers, with: []) { sleeper.wake() } }
+
+    func release(in actor: isolated WorldActor) {
+        if !deliveries.isEmpty { actor.webhooks.enqueue(take(), in: actor) }
+    }
+
+    /// Keeps the webhooks from a handler whose test has undone its patches. Returns them, the first time.
+    func endTest() -> [Delivery] {
+        guard !deliveries.isEmpty, !exchange(&isOfEndedTest, with: true) else { return [] }
+        timer.take()?.cancel()
+        return deliveries
     }
 
     func drop(where isUnwanted: (Delivery.ID) -> Bool) {
-        held.removeAll { isUnwanted($0.id) }
-        if held.isEmpty { _ = take() }
+        deliveries.removeAll { isUnwanted($0.id) }
+        if deliveries.isEmpty { _ = take() }
     }
 
     private func take() -> [Delivery] {
         timer.take()?.cancel()
-        return exchange(&held, with: [])
+        isOfEndedTest = false
+        return exchange(&deliveries, with: [])
     }
 }

@@ -8,26 +8,18 @@ extension PendingWebhook {
     func complete(through actor: isolated WorldActor, waits: Bool) async -> HTTPResponse {
         let world = actor.turn.world
         let generation = world.generation
-        var result = WebhookResult(await actor.deliverNow(delivery.asManual))
+        var result = WebhookResult(await actor.deliverNow(delivery.sent(as: .request)))
         var calls: Int64 = 1
         while !result.succeeded, world.generation == generation {
             guard let retry = world.retry(self, calls: calls, took: result.took) else { break }
             if waits, !world.isClockFrozen { try? await Task.sleep(for: retry.pause.duration) }
             guard !Task.isCancelled, !actor.isStopped, world.generation == generation else { break }
             let earlier = result.took + retry.pause
-            result = WebhookResult(await actor.deliverNow(retry.delivery.asManual))
+            result = WebhookResult(await actor.deliverNow(retry.delivery.sent(as: .request)))
             result.took = earlier + result.took
             calls += 1
         }
         defer { actor.worldChanged() }
         return world.finish(self, result, wall: actor.turn.wall)
-    }
-}
-
-extension Delivery {
-    fileprivate var asManual: Delivery {
-        var manual = self
-        manual.isManual = true
-        return manual
     }
 }

@@ -2,12 +2,13 @@ import CivilTime
 import MockCore
 
 /// Starts the webhooks of a world's scheduled runs, and passes their outcomes back. It lives inside the world's actor.
+///
+/// A webhook that the world has launched waits for its turn: in the `SinkLine` if it stays inside the world, and
+/// otherwise in the `DeliveryQueue`, after any hold. It is then sent by its `WebhookRoute`, and settled.
 final class ScheduledWebhooks {
     var numbers: DeliveryNumbers
     let early = EarlyWebhooks()
     let held = HeldWebhooks()
-    /// Whether a move of the clock sends forwarded webhooks one at a time. A replay does as its recording did.
-    var takesTurns = true
 
     private let clock: WallClock
     private let sinks: SinkLine
@@ -35,24 +36,26 @@ final class ScheduledWebhooks {
             early.reload(from: world)
             numbers.drop { !world.awaits($0) }
         }
-        var launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
-        if !launched.isEmpty, takesTurns, actor.moves.isUnderWay, world.isClockFrozen {
-            // A webhook that a fault ends never reaches the application.
-            for index in launched.indices where launched[index].fault?.end == nil {
-                launched[index].waitsItsTurn = launched[index].isForwarded
-            }
-        }
+        let launched = world.takeDeliveries().filter { !early.settleIfLogged($0, in: actor) }
         numbers.launch(launched)
         let queued = launched.filter { actor.isStopped || early.replaces($0) || !sinks.add($0, in: actor) }
         // The request that has launched them must be finished first, because what follows it reads the world.
         if queued.count < launched.count, !exchange(&willServeSinks, with: true) { Self.serveSinksSoon(of: actor) }
         // What a running handler causes follows it at once.
         let holds = !queued.isEmpty && world.isClockFrozen && !queue.isTurnTaken
-        start(held.pass(queued, holds: holds, in: actor), in: actor)
+        enqueue(held.pass(queued, holds: holds, in: actor), in: actor)
+        if !queue.isTurnTaken { held.wakeRequests() }
     }
 
-    func start(_ deliveries: [Delivery], in actor: isolated WorldActor) {
-        queue.append(deliveries)
+    /// Starts a webhook that is held or waits for its turn, because a recording has it next.
+    func startNow(_ id: Delivery.ID, in actor: isolated WorldActor) {
+        if held.deliveries.contains(where: { $0.id == id }) { held.release(in: actor) }
+        queue.skipTurn(id)
+        enqueue([], in: actor)
+    }
+
+    func enqueue(_ deliveries: [Delivery], in actor: isolated WorldActor) {
+        queue.append(deliveries, isClockFrozen: actor.turn.world.isClockFrozen)
         while !actor.isStopped, let next = queue.popStartable() {
             let delivery = actor.prepared(next)
             let isSentNow = !early.replaces(delivery) && delivery.copies != .forged
@@ -82,6 +85,7 @@ final class ScheduledWebhooks {
     func cancel() {
         queue.cancel()
         held.drop { _ in true }
+        held.wakeRequests()
     }
 
     private static func serveSinksSoon(of actor: WorldActor) {
@@ -91,7 +95,7 @@ final class ScheduledWebhooks {
     private func send(_ delivery: Delivery, _ sinkResponse: SinkResponse?, in actor: isolated WorldActor)
         -> Task<Void, Never>
     {
-        guard delivery.isInProcess, let thread = MoveThread.current else {
+        guard delivery.receiver == .handlerInTest, let thread = MoveThread.current else {
             return Task { await finishSending(delivery, sinkResponse, in: actor) }
         }
         return Self.send(delivery, sinkResponse, on: thread, through: actor)
@@ -123,7 +127,7 @@ final class ScheduledWebhooks {
     private func settle(
         _ delivery: Delivery, _ delivered: Delivered, since start: Duration, in actor: isolated WorldActor
     ) {
-        queue.deliveryCompleted(delivery)
+        queue.deliveryCompleted(delivery.id)
         let number = numbers.finish(delivery.id)
         let world = actor.turn.world
         // A cancelled delivery gets no outcome, so it stays in the database and is sent again at the next start.
@@ -131,5 +135,11 @@ final class ScheduledWebhooks {
         guard !actor.isStopped, world.awaits(delivery.id) else { return }
         actor.report(delivery, delivered, since: start, number: number)
         world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: actor.turn.wall)
+    }
+}
+
+extension WorldActor {
+    fileprivate func finishSending(_ delivery: Delivery, _ sinkResponse: SinkResponse?) async {
+        await webhooks.finishSending(delivery, sinkResponse, in: self)
     }
 }

@@ -39,15 +39,15 @@ final class SinkLine {
         }
         let start = clock.uptime
         if delivery.copies == .overlapping {
-            let (own, copy) = Delivered.ownAndCopy(of: send(delivery.paired), send(delivery.paired.asCopy))
-            actor.report(delivery.asCopy, copy, since: start)
+            let (own, copy) = Delivered.ownAndCopy(of: send(delivery), send(delivery.sent(as: .copy)))
+            actor.report(delivery.sent(as: .copy), copy, since: start)
             return own
         }
         var own = Delivered(outcome: .cancelled)
         var next: Delivery? = delivery.firstRequest
         while let request = next {
             let delivered = send(request)
-            if request.isCopy { actor.report(request, delivered, since: start) } else { own = delivered }
+            if request.purpose.isCopy { actor.report(request, delivered, since: start) } else { own = delivered }
             next = delivery.request(after: request, delivered)
         }
         return own

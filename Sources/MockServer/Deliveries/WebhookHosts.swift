@@ -36,6 +36,8 @@ package struct WebhookHosts: Sendable {
         patterns += ((entries ?? []) + implied.filter { $0 != "*" }).map(HostPattern.listed)
     }
 
+    static func isThisMachine(_ server: HTTPAddress.Server) -> Bool { thisMachine.contains { $0.covers(server) } }
+
     /// Whether the server is this machine or on the list.
     ///
     /// Without a list, this machine's containers count too, and so does the host to which the world forwards.

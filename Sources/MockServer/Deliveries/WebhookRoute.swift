@@ -22,7 +22,7 @@ enum WebhookRoute {
             if isInside, let end = fault.end { self = .ended(Delivered(end).outcome) }
         } else if let problem = delivery.syntaxProblem {
             if isInside { self = .ended(.failed(reason: problem)) }
-        } else if isInside || sink.isPlain && !delivery.isManual {
+        } else if isInside || sink.isPlain && delivery.purpose != .request {
             self = .sink(sink)
         }
     }

@@ -69,7 +69,7 @@ final class ClockFollowers: WorldObserver {
             return (sleeper, state.move)
         }
         guard let (sleeper, move) = waiter else { return }
-        await Self.sleep(sleeper, atMost: Self.patience)
+        await sleeper.sleep(atMost: Self.patience)
         state.withLock { state in
             state.followers = state.followers.filter { $0.value.move ?? -1 >= move }
             state.release()
@@ -83,7 +83,7 @@ final class ClockFollowers: WorldObserver {
         let name = context.call.parameters.text("name") ?? ""
         if let poll = followers.acknowledge(context.call.body.number("move"), by: name) {
             await withTaskCancellationHandler {
-                await sleep(poll, atMost: longestPoll)
+                await poll.sleep(atMost: longestPoll)
             } onCancel: {
                 followers.forget(name)
                 poll.wake()
@@ -127,14 +127,5 @@ final class ClockFollowers: WorldObserver {
         guard !isStopped else { return AdminProblem.stopping.response }
         let setting = ClockState.json(WorldClock(mode: mode, wall: clock.now))
         return ControlResponse.json(["move": .int(move), "clock": setting])
-    }
-
-    private static func sleep(_ sleeper: Sleeper, atMost limit: Duration) async {
-        let timer = Task {
-            try await Task.sleep(for: limit)
-            sleeper.wake()
-        }
-        await sleeper.sleep()
-        timer.cancel()
     }
 }

@@ -25,7 +25,7 @@ final class FailedWebhooks: Sendable {
     }
 
     func add(_ row: CompletedDelivery) {
-        guard !row.delivery.isCopy else { return }
+        guard !row.delivery.purpose.isCopy else { return }
         // A fault can repeat a run, whose second webhook may fail after the first has succeeded.
         let mayFail = !row.delivered.outcome.succeeded || !row.delivery.cause.faults.isEmpty
         guard mayFail || runs.withLock({ !$0.isEmpty && !$0.isDisjoint(with: Self.runs(of: row)) }) else { return }
@@ -78,7 +78,7 @@ final class FailedWebhooks: Sendable {
             let original = originals[row.delivery.id] ?? row
             originals[row.delivery.id] = original
             for var run in runs(of: row) {
-                if original.delivery.isManual { run.manualWebhook = row.delivery.id }
+                if original.delivery.purpose == .request { run.manualWebhook = row.delivery.id }
                 if original.id == row.id {
                     // After a restore, the same run happens again, and its earlier outcome does not count.
                     if last[run]?.generation != row.generation { succeeded.remove(run) }

@@ -66,9 +66,6 @@ package struct Recording: Sendable {
     /// Why steps are missing at the end.
     package internal(set) var incomplete: String?
 
-    /// Whether its advances sent forwarded webhooks one at a time, as they do since 0.14.0.
-    var takesTurns: Bool { revision >= 17 }
-
     package var stepCount: Int { steps.count }
 }
 

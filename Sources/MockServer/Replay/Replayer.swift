@@ -44,7 +44,6 @@ struct Replayer {
 
     private mutating func replay(count: Int, _ actor: isolated WorldActor) async -> ReplayVerdict {
         actor.moves.timesOutWorkers = false
-        actor.webhooks.takesTurns = recording.takesTurns
         defer { (actor.moves.timesOutWorkers, actor.moves.recordedEnd) = (true, nil) }
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
@@ -113,7 +112,7 @@ struct Replayer {
         if !actor.turn.world.isClockFrozen { tick(actor) }
         repeat {
             await wait(actor) {
-                actor.webhooks.held.release(id, in: actor)
+                actor.webhooks.startNow(id, in: actor)
                 return $0.client.body(ofWaiting: id) != nil
             }
         } while client.body(ofWaiting: id) == nil && failUnrecordedWebhooks()
@@ -197,7 +196,7 @@ struct Replayer {
     /// Whether nothing more can happen until the next step: each webhook waits for its outcome, and each request sleeps.
     private func isAtRest(_ actor: isolated WorldActor) -> Bool {
         let waiting = client.waitingCount
-        return !client.isReturning && actor.moves.gate.webhooksInProgress == waiting
+        return !client.isReturning && actor.moves.gate.webhooksInProgress.count == waiting
             && actor.openDeliveryCount <= waiting
             && requests.values.count { !$0.pending.isDone } <= actor.sleepingRequestCount
     }

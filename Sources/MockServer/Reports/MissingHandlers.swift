@@ -26,7 +26,8 @@ final class MissingHandlers: Sendable {
         state.withLock { state in
             if let finding = Self.finding(completed) {
                 // A correct handler may redirect a webhook that a fault has forged or sent too early.
-                guard !delivery.isCopy, delivery.cause.faults.isEmpty, !state.workingRoutes.contains(route) else {
+                guard !delivery.purpose.isCopy, delivery.cause.faults.isEmpty, !state.workingRoutes.contains(route)
+                else {
                     return
                 }
                 for job in delivery.cause.jobs

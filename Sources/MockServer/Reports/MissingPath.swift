@@ -24,7 +24,7 @@ final class MissingPath: Sendable {
     var lines: [String] { state.withLock { $0.hasMissed } ? [Self.message, "  \(Self.advice)"] : [] }
 
     func note(_ completed: CompletedDelivery, in turn: ObservedTurn, report: (Finding) -> ReportedFinding) {
-        guard completed.delivery.missesHandler else { return }
+        guard turn.world.missesHandler(completed.delivery) else { return }
         state.withLock { state in
             guard !state.isIntended, !state.hasMissed else { return }
             state.hasMissed = true

@@ -1,58 +1,58 @@
 import ContractReport
 import HTTPSyntax
 import MockCore
+import Scheduler0MockSecrets
 import Synchronization
 
-/// Finds the hazard `webhook-failed`: a job's webhook has reached a receiver, and has not succeeded.
+/// Makes the findings of the hazard `webhook-failed`.
 final class WebhookFailures: Sendable {
-    private struct State {
-        var expectsTrouble = false
-        /// Masking a response is slow, so webhooks that fail alike share the first one's finding.
-        var findings: [String: Finding] = [:]
-    }
-
     private static let cacheLimit = 1_000
-    private let state = Mutex(State())
 
-    func beginTest() { state.withLock { $0 = State() } }
+    /// Masking a response is slow, so webhooks that fail alike share the first one's text.
+    private let messages = Mutex<[String: (subject: String, message: String)]>([:])
 
-    /// From now on, a failed webhook only warns.
-    func expectTrouble() { state.withLock { $0.expectsTrouble = true } }
-
-    /// - Parameter isInvited: Whether the world has trouble that no call of this test has asked for, as from its seed.
-    func finding(_ completed: CompletedDelivery, isInvited: () -> Bool) -> Finding? {
-        let (delivery, outcome) = (completed.delivery, completed.delivered.outcome)
-        guard completed.delivered.hadConnection, !outcome.succeeded, outcome != .cancelled, !delivery.isForSink,
-            !delivery.cause.jobs.isEmpty, !delivery.isCopy, !delivery.cause.isDuplicate
-        else { return nil }
-        let isInvited = isInvited()
-        return state.withLock { state in
-            let isExpected = isInvited || state.expectsTrouble
-            let key = "\(isExpected) \(delivery.method) \(delivery.url) \(outcome)"
-            let finding = state.findings[key] ?? Self.finding(completed, isExpected: isExpected)
-            if state.findings.count < Self.cacheLimit { state.findings[key] = finding }
-            return finding
+    /// - Parameter isInVariant: Whether a sweep's variant is on.
+    func finding(_ completed: CompletedDelivery, isInVariant: Bool) -> Finding {
+        let key =
+            "\(completed.delivery.purpose) \(completed.delivery.method) \(completed.delivery.url) \(completed.delivered.outcome)"
+        let (subject, message) = messages.withLock { messages in
+            let text = messages[key] ?? Self.describe(completed)
+            if messages.count < Self.cacheLimit { messages[key] = text }
+            return text
         }
+        if isInVariant { return Hazard.invitedFailure(about: subject, message) }
+        return Hazard.webhookFailed.finding(about: subject, message, advice: Self.advice(for: completed))
     }
 
-    private static func finding(_ completed: CompletedDelivery, isExpected: Bool) -> Finding {
+    /// A handler has raised an error that its response does not show.
+    static func finding(ofError error: String, isInVariant: Bool) -> Finding {
+        let headline = PlainText.short(SecretMask.masked(text: error), 300)
+        let message = "the handler failed, although its response was a success: \(headline)"
+        let subject = "after its response \(headline.prefix { $0 != ":" })"
+        if isInVariant { return Hazard.invitedFailure(about: subject, message) }
+        let advice = "Production counts such a run as a success, and does not retry it, so its work is lost."
+        return Hazard.webhookFailed.finding(about: subject, message, advice: advice)
+    }
+
+    func forget() { messages.withLock { $0 = [:] } }
+
+    private static func describe(_ completed: CompletedDelivery) -> (subject: String, message: String) {
         let (call, delivered) = (completed.maskedRoute, completed.delivered)
-        let jobs = completed.delivery.cause.jobs.map(\.plainText).prefix(FailureReport.shortList)
         var result = "failed: \(delivered.outcome)"
         if case .answered(let status) = delivered.outcome {
             let body = FailureReport.excerpt(of: delivered.body, completed.mask)
             let redirect = delivered.redirectNote.map { ", after it was \($0)" } ?? ""
             result = "got \(status)\(redirect)" + (body.isEmpty ? "" : ": \(body)")
         }
-        let message = "the webhook of job \(jobs.joined(separator: ", ")), \(call), \(result)"
-        let subject = "\(call) \(delivered.outcome)"
-        if isExpected { return Hazard.invitedFailure(about: subject, message) }
-        return Hazard.webhookFailed.finding(about: subject, message, advice: advice(for: delivered))
+        let webhook = completed.delivery.isRepeat ? "a repeated webhook" : "the webhook"
+        return ("\(call) \(delivered.outcome)", "\(webhook) of \(completed.delivery.subject), \(call), \(result)")
     }
 
-    private static func advice(for delivered: Delivered) -> String {
-        switch delivered.outcome {
-        case .answered where !delivered.redirects.isEmpty: "Give the executor the handler's final URL."
+    private static func advice(for completed: CompletedDelivery) -> String {
+        switch completed.delivered.outcome {
+        case _ where completed.delivered.contact == .failed: "Start the application first, and check its address."
+        case _ where completed.delivery.isRepeat: "Let the handler recognise a repeat, and respond to it with a 2xx."
+        case .answered where !completed.delivered.redirects.isEmpty: "Give the executor the handler's final URL."
         case .answered(404): "Check that the executor's URL matches a route of the application."
         case .answered(405): "Check that the executor's method matches a route of the application."
         case .answered(401), .answered(403):
@@ -62,7 +62,27 @@ final class WebhookFailures: Sendable {
     }
 }
 
+extension Delivery {
+    /// Its jobs, as in `job 1, 2`.
+    var subject: String {
+        let jobs = cause.jobs.prefix(FailureReport.shortList).map(\.plainText).joined(separator: ", ")
+        return jobs.isEmpty ? "a test invocation" : "job \(jobs)"
+    }
+
+    fileprivate var isRepeat: Bool { purpose == .copy || purpose == .secondRun }
+}
+
 extension CompletedDelivery {
+    /// Whether it has failed through its receiver, and not through anything that the mock has injected.
+    var hasFailedAtReceiver: Bool {
+        guard !delivered.outcome.succeeded, delivered.outcome != .cancelled, !delivery.isForSink else { return false }
+        // A test need not serve the URL of every executor that it creates.
+        let isReached = delivered.contact == .made || delivered.contact == .failed && delivery.receiver != .executor
+        guard isReached, delivery.purpose != .forgery else { return false }
+        if delivery.isRepeat, case .answered(..<500) = delivered.outcome { return false }
+        return true
+    }
+
     /// The webhook's method and path, as in `POST /hooks/due`.
     var maskedRoute: String {
         let path = URLParts(mask.masked(delivery.url)).path

@@ -11,6 +11,7 @@ final class WorldReports: WorldObserver {
         var hasBegun = false
         var mode = StrictMode()
         var hasVerdict = false
+        var hasUnreachableJob = false
     }
 
     /// The report of this world's test.
@@ -32,7 +33,6 @@ final class WorldReports: WorldObserver {
 
     func beginTest(named name: String?, isCounted: Bool) {
         test.withLock { $0 = Test(name: name ?? $0.name, isCounted: isCounted, hasBegun: true) }
-        webhookFailures.beginTest()
     }
 
     /// Applies the test's options, so that the findings that it accepts do not fail the run.
@@ -64,7 +64,6 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
-    /// In a world that tests share, one test's fault must not excuse the failed webhooks of the next.
     func endSharedTest() { if !test.withLock({ $0.hasBegun }) { beginNextTest() } }
 
     func noteVerdict(endsTest: Bool) {
@@ -73,16 +72,30 @@ final class WorldReports: WorldObserver {
     }
 
     private func beginNextTest() {
-        webhookFailures.beginTest()
+        webhookFailures.forget()
         missingPath.keepFinding()
+    }
+
+    func add(handlerError error: String) { add(WebhookFailures.finding(ofError: error, isInVariant: hasVariant())) }
+
+    /// A variant may have kept the test's other jobs from running.
+    func add(_ job: UnreachableJob, advice: String) {
+        guard !hasVariant(), !test.withLock({ exchange(&$0.hasUnreachableJob, with: true) }) else { return }
+        add(Hazard.clocksDiffer.finding(about: "start", "\(job)", advice: advice))
+    }
+
+    func add(unsent webhooks: [Delivery]) {
+        guard let first = webhooks.first else { return }
+        let others = webhooks.count > 1 ? ", and \(webhooks.count - 1) more," : ""
+        let message = "the webhook of \(first.subject)\(others) was due when the test ended, so its handler never ran"
+        let advice = "To run the handler, advance the clock by zero. A job without a startDate is due at once."
+        add(Hazard.unsentWebhook.finding(about: "end", message, advice: advice))
     }
 
     func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: ObservedTurn) {
         guard response.status < 400 else { return }
         switch input.kind {
-        case .control(_, let properties):
-            if properties.effect == .asksForTrouble { webhookFailures.expectTrouble() }
-            missingPath.note(properties.effect)
+        case .control(_, let properties): missingPath.note(properties.effect)
         case .api(let request) where request.method != "GET": missingPath.noteWrite(in: turn)
         default: break
         }
@@ -92,14 +105,12 @@ final class WorldReports: WorldObserver {
         guard !reports(of: test.withLock { $0 }).isEmpty, !delivery.delivery.isForContractSuite else { return }
         missingPath.note(delivery, in: turn, report: add)
         missingHandlers.note(delivery, report: add)
-        if let finding = webhookFailures.finding(delivery, isInvited: { turn.world.hasOwnFault || hasVariant() }) {
-            add(finding)
-        }
+        if delivery.hasFailedAtReceiver { add(webhookFailures.finding(delivery, isInVariant: hasVariant())) }
     }
 
     func didReset(in turn: ObservedTurn) {
         missingHandlers.forgetJobs()
-        webhookFailures.beginTest()
+        webhookFailures.forget()
         server.redirectedWrites.stopWaiting(in: world)
     }
 

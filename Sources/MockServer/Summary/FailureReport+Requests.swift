@@ -25,6 +25,13 @@ extension FailureReport {
             + latest.reversed().flatMap { lines(of: $0.first, $0.count > 1 ? ", \($0.count) times" : "") }
     }
 
+    /// The last request, if it was refused and no quirk explains that.
+    var lastRefusal: [String] {
+        guard let last = requests.last, last.isRefused, !last.row.notes.quirks.contains(where: \.facts.isReported)
+        else { return [] }
+        return ["the last request failed:"] + lines(of: last, "")
+    }
+
     /// Counts equal requests together, unless a different one that is a boundary lies between them.
     private func newestFirst(isBoundary: (MaskedRequest) -> Bool) -> Groups<MaskedRequest> {
         var groups = Groups<MaskedRequest>()

@@ -33,12 +33,22 @@ extension FailureReport {
         return places.isEmpty ? [] : ["webhooks that arrived: \(places.joined(separator: ", "))"]
     }
 
+    private func counts(_ webhook: CompletedDelivery) -> Bool { webhook.hasFailedAtReceiver && !acceptsFailedWebhooks }
+
+    /// The failed webhooks that the test has not expected.
+    var webhooksThatCount: [String] { lines(ofFailed: deliveries.filter(counts), "webhooks that failed") }
+
+    var otherFailedWebhooks: [String] {
+        let others = deliveries.filter { !$0.delivered.outcome.succeeded && !counts($0) }
+        return lines(
+            ofFailed: others, deliveries.contains(where: counts) ? "other webhooks that failed" : "webhooks that failed"
+        )
+    }
+
     /// Webhooks that failed in the same way share one line, which shows the last response.
-    var failedWebhooks: [String] {
-        let all = deliveries.filter { !$0.delivered.outcome.succeeded }
+    private func lines(ofFailed all: [CompletedDelivery], _ heading: String) -> [String] {
         let failed = grouped(all) { delivery, place in
-            let jobs = delivery.delivery.cause.jobs.map(\.plainText).joined(separator: ", ")
-            return "job \(jobs) to \(place): \(delivery.delivered.outcome)\(suffix(forFaults: delivery.faultNames))"
+            "\(delivery.delivery.subject) to \(place): \(delivery.delivered.outcome)\(suffix(forFaults: delivery.faultNames))"
         }
         let failures = failed.all.suffix(Self.shortList).map { group in
             let last = group.last
@@ -48,19 +58,19 @@ extension FailureReport {
             return [line] + details([Self.excerpt(of: last.delivered.body, last.mask)])
         }
         let part = failed.all.count > failures.count ? ", the last \(failures.count) of \(failed.all.count) kinds" : ""
-        let body = all.first { $0.delivered.hadConnection }.map {
+        let body = all.first { $0.delivered.contact == .made }.map {
             "  the first was sent: \(PlainText.short($0.mask.masked(body: $0.delivery.body), Self.webhookCharacters))"
         }
-        return section("webhooks that failed\(part):", failures) + (body.map { [$0] } ?? [])
+        return section("\(heading)\(part):", failures) + (body.map { [$0] } ?? [])
     }
 
     var pendingWebhooks: [String] {
         let items = pending.map { row in
             let cause = row.delivery.cause
             let seconds = row.waited.components.seconds
-            let jobs = cause.jobs.map(\.plainText).joined(separator: ", ")
-            let subject = jobs.isEmpty ? "a test invocation" : "job \(jobs)"
-            return ["  \(cause.at.rfc3339()) \(subject) to \(row.maskedURL): no response after \(seconds) s"]
+            return [
+                "  \(cause.at.rfc3339()) \(row.delivery.subject) to \(row.maskedURL): no response after \(seconds) s"
+            ]
         }
         return section("webhooks that are still being handled:", items)
     }

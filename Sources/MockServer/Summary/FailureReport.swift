@@ -17,19 +17,21 @@ struct FailureReport {
     let pending: [PendingDeliveries.Row]
     let failedRuns: [FailedRun]
     let missingPath: [String]
+    /// Whether the test has said that its webhooks may fail.
+    let acceptsFailedWebhooks: Bool
     /// What the application's clock shows, if the test runner knows.
     let applicationTime: Instant?
     /// How to make the application follow the world's clock, in the test runner's terms.
-    let clockAdvice: String?
+    let clockAdvice: String
 
     /// The lines contain users' text, so pass them through `TestSummary.printable` before printing.
     var lines: [String] {
         let parts = [
-            missingPath, failedWebhooks, likelyCauses, otherClock, quota, ignored, differences, lastQuirks, clock,
-            workers,
-            lastRequests, sampleData, arrivedWebhooks, pendingWebhooks, runs, unsentWebhooks, faults, otherQuirks,
+            missingPath, webhooksThatCount, otherClock, lastRefusal, likelyCauses, quota, ignored, differences,
+            otherFailedWebhooks, clock, workers, lastRequests, sampleData, arrivedWebhooks, pendingWebhooks, runs,
+            unsentWebhooks, faults, otherQuirks,
         ]
-        return parts.flatMap(\.self) + unusedOtherClock
+        return parts.flatMap(\.self)
     }
 
     private var quota: [String] {

@@ -19,12 +19,15 @@ enum TestSummary {
     /// The lines of the failure report, not escaped yet. `runner` has `applicationTime` and `clockAdvice`.
     static func report(of world: ServedWorld, _ runner: ControlValues, host: String?) async -> [String] {
         await LongWork.run {
-            let facts = await world.withTurn { WorldFacts($0, host: host) }
+            let facts = await WorldFacts(of: world.actor, host: host)
+            let accepted = (try? world.test.setUp())?.strictMode.acceptedDifferences ?? []
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all.map(MaskedRequest.init),
                 deliveries: world.deliveries.rows.all, pending: world.pending.rows, failedRuns: world.failures.rows,
-                missingPath: world.reports.missingPath.lines, applicationTime: runner.instant("applicationTime"),
-                clockAdvice: runner.text("clockAdvice"))
+                missingPath: world.reports.missingPath.lines,
+                acceptsFailedWebhooks: accepted.contains(Hazard.webhookFailed.rawValue),
+                applicationTime: runner.instant("applicationTime"),
+                clockAdvice: runner.text("clockAdvice") ?? FailureReport.usualClockAdvice)
             return report.lines
         }
     }

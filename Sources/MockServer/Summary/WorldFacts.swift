@@ -10,6 +10,8 @@ struct WorldFacts: Sendable {
     let wall: Instant
     let clockMode: String
     let nextRun: Instant?
+    let heldWebhooks: [Delivery]
+    let unreachableJob: UnreachableJob?
     let idleJobs: [IdleJob]
     let faults: [ActiveFault]
     let differences: [Difference]
@@ -18,7 +20,10 @@ struct WorldFacts: Sendable {
     let workerNotices: [String]
     let triggeredQuirks: [Quirk]
 
-    init(_ turn: WorldTurn, host: String?) {
+    init(of actor: isolated WorldActor, host: String?) {
+        actor.beginTurn()
+        defer { actor.logFailures() }
+        let turn = actor.turn
         let world = turn.world
         // This loads the seed if the world has not loaded it yet, and runs the jobs that are due.
         world.tick(wall: turn.wall)
@@ -27,7 +32,9 @@ struct WorldFacts: Sendable {
         now = turn.now
         wall = turn.wall
         clockMode = world.clockMode
-        nextRun = world.nextRun
+        heldWebhooks = actor.webhooks.held.deliveries
+        nextRun = [world.nextRun, world.nextRun(after: heldWebhooks)].compactMap(\.self).min()
+        unreachableJob = world.unreachableJob(wall: turn.wall)
         idleJobs = world.idleJobs(amongFirst: FailureReport.shortList)
         faults = world.activeFaults
         differences = world.differences

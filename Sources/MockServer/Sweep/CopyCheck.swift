@@ -26,7 +26,7 @@ struct CopyCheck {
     private var copies: [[JSON]: (response: Response, hasSecret: Bool)] = [:]
 
     mutating func note(_ response: Response, to delivery: Delivery, under variant: Variant?, in trace: inout Trace) {
-        guard !delivery.isCopy else {
+        guard !delivery.purpose.isCopy else {
             copies[delivery.cause.jobs] = (response, delivery.hasSecret)
             return
         }

@@ -63,7 +63,7 @@ extension Hosts {
 
 extension Delivery {
     /// The host that the webhook goes to, or nil if the user has forwarded it.
-    fileprivate var outsideHost: String? { isForwarded ? nil : URLParts(url).address }
+    fileprivate var outsideHost: String? { receiver == .executor ? URLParts(url).address : nil }
 
     var route: String {
         let path = URLParts(url).path

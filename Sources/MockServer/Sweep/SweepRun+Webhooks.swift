@@ -22,7 +22,9 @@ struct SweptWebhooks {
 
     var isAnyBeingHandled: Bool { !pending.isEmpty }
 
-    fileprivate var pendingRuns: [Int] { pending.values.filter { !$0.isCopy }.compactMap { latestRuns[$0.cause.jobs] } }
+    fileprivate var pendingRuns: [Int] {
+        pending.values.filter { !$0.purpose.isCopy }.compactMap { latestRuns[$0.cause.jobs] }
+    }
 }
 
 extension SweepRun {
@@ -31,8 +33,8 @@ extension SweepRun {
         if isSentEarly(delivery) {
             trace.chosenDelivery = Trace.ChosenDelivery(retryMax: retryMax(of: delivery, in: world))
         }
-        guard !delivery.isCopy, delivery.cause.attempt == 1, !delivery.cause.jobs.isEmpty else { return }
-        let isTraced = delivery.isForHandler && trace.handlerRuns.count < Trace.limit
+        guard !delivery.purpose.isCopy, delivery.cause.attempt == 1, !delivery.cause.jobs.isEmpty else { return }
+        let isTraced = delivery.receiver.isHandler && trace.handlerRuns.count < Trace.limit
         webhooks.latestRuns[delivery.cause.jobs] = isTraced ? trace.handlerRuns.count : nil
         guard isTraced else { return }
         let isBeforeMidnight = trace.notingError { try world.isBeforeMidnight(delivery) }
@@ -87,18 +89,18 @@ extension SweepRun {
         }
         if outcome.succeeded { trace.webhooks += 1 } else { trace.failedWebhooks += 1 }
         if outcome.succeeded, delivery.hasSecret, handler.seesHeaders != false { trace.hasSecret = true }
-        if !delivery.isInProcess { trace.hasURLTarget = true }
-        if stage.variant == .test(.newField), delivery.isForHandler, !outcome.succeeded {
+        if delivery.receiver != .handlerInTest { trace.hasURLTarget = true }
+        if stage.variant == .test(.newField), delivery.receiver.isHandler, !outcome.succeeded {
             trace.violation = "the handler refused the webhook (\(outcome))"
         }
         webhooks.copies.note(response, to: delivery, under: stage.variant, in: &trace)
-        if !delivery.isCopy { addAttempt(delivery, response, in: world) }
+        if !delivery.purpose.isCopy { addAttempt(delivery, response, in: world) }
         noteHandler(of: delivery, response)
     }
 
     /// Remembers the handlers that a result may be about: those that failed, or got a webhook that the variant changed.
     private mutating func noteHandler(of delivery: Delivery, _ response: CopyCheck.Response) {
-        let isAffected = delivery.isCopy || !delivery.cause.faults.isEmpty || !response.outcome.succeeded
+        let isAffected = delivery.purpose.isCopy || !delivery.cause.faults.isEmpty || !response.outcome.succeeded
         guard isAffected, delivery.fault?.end == nil, trace.handlers.count < SweptWebhooks.maximumNamedHandlers else {
             return
         }

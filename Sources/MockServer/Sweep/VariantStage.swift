@@ -94,7 +94,7 @@ struct VariantStage {
         // The copy follows only after a success, so `didSend` counts it.
         case .webhookTwice where needsCopy: break
         case .webhookOverlap where needsCopy, .wrongSecret where needsCopy && delivery.hasSecret: copied.insert(key)
-        case .newField where delivery.isForHandler: isApplied = true
+        case .newField where delivery.receiver.isHandler: isApplied = true
         default: return delivery
         }
         return delivery.changed(by: event.rawValue)
@@ -102,7 +102,7 @@ struct VariantStage {
 
     /// Returns whether this is a copy that the variant has caused.
     mutating func didSend(_ delivery: Delivery) -> Bool {
-        guard delivery.isCopy, delivery.cause.faults.isEmpty, let key = copyKey(delivery) else { return false }
+        guard delivery.purpose.isCopy, delivery.cause.faults.isEmpty, let key = copyKey(delivery) else { return false }
         copied.insert(key)
         isApplied = true
         return true

@@ -1,6 +1,7 @@
 /// What the command and the test packages have to agree on about environment variables.
 package enum MockVariables {
     package static let prefix = "SCHEDULER0_MOCK_"
+    package static let baseURL = "SCHEDULER0_BASE_URL"
 
     /// Whether Kubernetes set this variable, as it does for every Service whose name starts with `scheduler0-mock`.
     package static func isServiceLink(_ name: String, _ value: String) -> Bool {

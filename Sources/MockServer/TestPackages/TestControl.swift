@@ -10,6 +10,7 @@ enum TestControl {
         let worlds = context.worlds
         let setUp = try TestSetUp(context.call.body)
         try setUp.environment.check(worlds.webhookHosts)
+        try setUp.environment.checkBaseURL(mockHost: context.call.host)
         let name = body.text("name") ?? body.text("place").map(worlds.unnamedTests.nextName)
         worlds.reopen(context.name)
         let world = try await worlds.open(context.name, awaitsSeed: true, isForTest: true)

@@ -1,5 +1,6 @@
 import MockCore
 import Scheduler0MockUserInput
+import Sockets
 import WireJSON
 
 #if canImport(FoundationEssentials)
@@ -34,6 +35,7 @@ struct TestEnvironment: Sendable {
         case failOnHazards = "FAIL_ON_HAZARDS"
         case failOnUnused = "FAIL_ON_UNUSED"
         case acceptDifference = "ACCEPT_DIFFERENCE"
+        case keepVariables = "KEEP_VARIABLES"
 
         var name: String { MockVariables.prefix + rawValue }
     }
@@ -133,6 +135,22 @@ struct TestEnvironment: Sendable {
                 : "give \(option) to `scheduler0-mock exec` or `sweep`")
     }
 
+    /// Throws if an application that reads the connection variables would call another machine than the mock's.
+    func checkBaseURL(mockHost: String?) throws(ControlError) {
+        guard let url = variables[MockVariables.baseURL], try !isOn(.keepVariables) else { return }
+        let server = HTTPAddress(url.contains("://") ? url : "http://\(url)")?.server
+        let mock = mockHost.flatMap { HTTPAddress("http://\($0)")?.server }
+        guard let server, !WebhookHosts.isThisMachine(server), server.canonicalHost != mock?.canonicalHost else {
+            return
+        }
+        throw ControlError(
+            status: 409,
+            error: "\(MockVariables.baseURL) names \(server.canonicalHost), so this test could reach a real server",
+            hint:
+                "unset it for the tests, also in a .env file that they load, or run them under `scheduler0-mock exec`; "
+                + "if they need that URL, set \(Variable.keepVariables.name)=1")
+    }
+
     /// Whether the server outlives the run, so that a failed test's world can be inspected afterwards.
     var hasExternalServer: Bool { exec == nil && self[.url] != nil }
 
@@ -198,7 +216,8 @@ struct TestEnvironment: Sendable {
 
     private func whyIgnored(_ name: String) -> String? {
         if name == MockVariables.prefix + "SYNC_TIME" {
-            return "only pytest can set the clock of its process; give the application the world's time"
+            return
+                "only pytest reads it; Node has the option syncTime, and other tests give the application the world's time"
         }
         if name == Variable.url.name, let exec, exec["url"]?.stringValue != variables[name] {
             return "under exec and sweep, tests use that command's server"

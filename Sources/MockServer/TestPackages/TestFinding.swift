@@ -37,7 +37,7 @@ struct TestFinding: Sendable {
     /// The name of its difference or hazard, if it is about one.
     var name: String? { kind.name(ofCause: cause) }
 
-    var strictFailure: StrictFailure { StrictFailure(kind: kind, cause: cause, source: source) }
+    var strictFailure: StrictFailure { StrictFailure(kind: kind, cause: cause, advice: advice, source: source) }
 
     /// A line of a failure message. The failure report has the advice for a difference, but not for a hazard.
     var line: String { sentence(after: label) + (kind == .hazard ? adviceSuffix : "") }

@@ -31,6 +31,8 @@ struct TestSetUp: Sendable {
     let optionalFaults: [String]
     /// Whether the end of the test returns its report.
     private(set) var wantsReport = false
+    /// Whether the test's process has the world's time.
+    let sharesClock: Bool
     private let isCounted: Bool
 
     /// Whether the test is told of set-up that never took effect.
@@ -49,6 +51,7 @@ struct TestSetUp: Sendable {
         clock = body.json["clock"]
         clockIsDefault = body.flag("clockIsDefault")
         optionalFaults = options["faults"]?.objectValue?.keys ?? []
+        sharesClock = options["syncTime"] == true
         isCounted = body.flag("counted")
 
         strictMode.acceptedDifferences += body.json.strings("acceptDifferences")

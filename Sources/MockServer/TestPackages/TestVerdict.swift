@@ -15,6 +15,10 @@ enum TestVerdict {
         let setUp = try world.test.setUp()
         let hasPassed = body.text("outcome") == "passed"
         let isUnfinished = body.text("outcome") == "unfinished"
+        if !isUnfinished, !body.flag("continues") { await holdWebhooksForGood(in: world.actor, of: world) }
+        if hasPassed, !setUp.sharesClock, let job = await world.withTurn({ $0.world.unreachableJob(wall: $0.wall) }) {
+            world.reports.add(job, advice: body.text("clockAdvice") ?? FailureReport.usualClockAdvice)
+        }
         world.reports.noteVerdict(endsTest: !isUnfinished)
         let found = setUp.strictMode.findings(in: world.reports.own.report)
         let newFindings = isUnfinished ? [] : world.test.takeNew(found)
@@ -62,6 +66,28 @@ enum TestVerdict {
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
             "unused": .array(noted.map(\.json)),
         ])
+    }
+
+    /// `POST test/handler-error`.
+    static func noteHandlerError(_ context: ServerCall) -> HTTPResponse {
+        guard let world = context.worlds.find(context.name) else {
+            return AdminProblem.unknownWorld(context.name.text).response
+        }
+        world.reports.add(handlerError: context.call.body.text("message") ?? "")
+        return ControlResponse.done
+    }
+
+    /// `POST test/teardown`.
+    static func beginTeardown(_ context: ServerCall) async -> HTTPResponse {
+        guard let world = context.worlds.find(context.name) else {
+            return AdminProblem.unknownWorld(context.name.text).response
+        }
+        await holdWebhooksForGood(in: world.actor, of: world)
+        return ControlResponse.done
+    }
+
+    private static func holdWebhooksForGood(in actor: isolated WorldActor, of world: ServedWorld) {
+        world.reports.add(unsent: actor.webhooks.held.endTest())
     }
 
     private static func notice(about host: UnlistedHost) -> JSON {

@@ -1,3 +1,5 @@
+import MockCore
+
 /// What the actor and the observers have to know of a control operation, so that neither looks at its ID.
 struct ControlProperties: Sendable {
     enum Effect: Sendable {
@@ -7,8 +9,6 @@ struct ControlProperties: Sendable {
         case replacesState
         case resets
         case setsForwarding, usesSink
-        /// Switches a fault on, or scripts outcomes.
-        case asksForTrouble
     }
 
     var effect = Effect.other
@@ -23,4 +23,9 @@ struct ControlProperties: Sendable {
 
     /// Operations that move the clock go through `ClockMoves`, which runs them one at a time.
     var movesClock: Bool { [.setsClock, .advancesClock, .runsJob].contains(effect) }
+
+    /// Whether the caller waits for jobs to run: it moves the clock, or waits for rows of a log or a sink.
+    func waitsForRuns(_ call: ControlCall) -> Bool {
+        movesClock ? !call.body.flag("dryRun") : call.parameters.has("atLeast")
+    }
 }

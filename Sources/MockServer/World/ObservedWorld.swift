@@ -30,6 +30,7 @@ struct ObservedWorld {
 
     func isBeforeMidnight(_ delivery: Delivery) throws -> Bool { try world.isBeforeMidnight(delivery) }
 
+    func missesHandler(_ delivery: Delivery) -> Bool { world.missesHandler(delivery) }
     func hasCopy(_ number: Int) -> Bool { world.hasCopy(number) }
 
     func checkpoint() throws -> Checkpoint { try Checkpoint(of: world) }

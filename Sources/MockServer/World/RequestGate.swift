@@ -1,3 +1,5 @@
+import MockCore
+
 /// During an advance with `waitForWorkers`, admits requests only while the clock waits for a worker or a webhook
 /// handler.
 ///
@@ -6,13 +8,13 @@
 final class RequestGate {
     /// The number of advances that wait for workers, and of resets that are ending one.
     var callsInProgress = 0 { didSet { admitIfOpen() } }
-    /// The number of webhooks that outside receivers are handling. Such a receiver may call the API.
-    var webhooksInProgress = 0 { didSet { admitIfOpen() } }
+    /// The webhooks that outside receivers are handling, by the ID of their input. Such a receiver may call the API.
+    var webhooksInProgress: [Int: Delivery] = [:] { didSet { admitIfOpen() } }
     var standsForWorkers = false { didSet { admitIfOpen() } }
 
     private(set) var waiting: [CheckedContinuation<Void, Never>] = []
 
-    var isOpen: Bool { callsInProgress == 0 || webhooksInProgress > 0 || standsForWorkers }
+    var isOpen: Bool { callsInProgress == 0 || !webhooksInProgress.isEmpty || standsForWorkers }
 
     func pass(isolation: isolated (any Actor)? = #isolation) async {
         while !isOpen { await withCheckedContinuation { waiting.append($0) } }

@@ -14,6 +14,18 @@ final class Sleeper: Sendable {
         }
     }
 
+    /// - Parameter limit: With nil, only `wake` ends the sleep.
+    func sleep(atMost limit: Duration?) async {
+        let timer = limit.map { limit in
+            Task {
+                try await Task.sleep(for: limit)
+                wake()
+            }
+        }
+        await sleep()
+        timer?.cancel()
+    }
+
     /// It may be called before `sleep`.
     func wake() { state.withLock { exchange(&$0, with: (true, nil)) }.task?.resume() }
 }

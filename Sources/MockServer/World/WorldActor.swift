@@ -54,8 +54,10 @@ actor WorldActor {
 
     /// Handles a request to a mocked API.
     func handle(_ request: APIRequest) async -> HTTPResponse {
+        if !webhooks.held.deliveries.isEmpty { await webhooks.held.sendBeforeRequest(in: self) }
         await moves.gate.pass()
         let input = begin(.api(request.call))
+        for delivery in moves.gate.webhooksInProgress.values { world.revealJobs(of: delivery) }
         // A client that repeats an unacknowledged write must not make it twice.
         if let refusal = world.responseWhileUnstored(to: request) { return hooks.finish(input, refusal, in: turn) }
         let handled = await resolve(writes: request.call.method != "GET") {
@@ -81,12 +83,12 @@ actor WorldActor {
         beginTurn()
         guard properties.isObserved else { return await handler(self) }
         if let refusal = world.errorBeforeStoring(call) { return refusal.response }
-        if properties.movesClock, properties.isRecorded, !call.body.flag("dryRun") { world.revealNewJobs() }
-        let waitsForWebhooks = await webhooks.held.release(for: call, properties, in: self)
-        defer { if waitsForWebhooks { webhooks.held.waitingCalls -= 1 } }
-        let input = begin(.control(call, properties))
-        let handled = await handler(self)
-        let response = hooks.finish(input, handled, in: turn)
+        if properties.isRecorded, properties.waitsForRuns(call) { world.revealNewJobs() }
+        let response = await webhooks.held.send(before: call, properties, in: self) {
+            let input = begin(.control(call, properties))
+            let handled = await handler(self)
+            return hooks.finish(input, handled, in: turn)
+        }
         guard call.operation.method != "GET", response.status < 400 else { return response }
         if properties.effect == .resets { hooks.didReset(in: turn) }
         return world.errorWhileUnstored(for: call)?.response ?? response
@@ -244,10 +246,6 @@ actor WorldActor {
         return step
     }
 
-    func finishSending(_ delivery: Delivery, _ sinkResponse: SinkResponse?) async {
-        await webhooks.finishSending(delivery, sinkResponse, in: self)
-    }
-
     /// Sends one webhook to its receiver, without extra copies and without logging it.
     ///
     /// - Parameter sinkResponse: The response of the sink, if that has got the webhook already.
@@ -257,8 +255,8 @@ actor WorldActor {
         if let sinkResponse, !sinkResponse.takesRealTime { return Delivered(withoutWaiting: sinkResponse) }
         if case .ended(let outcome) = route { return Delivered(outcome: outcome) }
         let input = begin(.webhook(delivery))
-        moves.gate.webhooksInProgress += 1
-        defer { moves.gate.webhooksInProgress -= 1 }
+        moves.gate.webhooksInProgress[input.id] = delivery
+        defer { moves.gate.webhooksInProgress[input.id] = nil }
         let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
         readClock()
         for each in hooks.observers { each.didSend(input, delivered, in: turn.observed) }

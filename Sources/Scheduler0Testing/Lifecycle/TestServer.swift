@@ -7,8 +7,11 @@ import Synchronization
 /// The server that all tests of this process share.
 final class TestServer: Sendable {
     /// The variables from which the server works out a test's settings.
-    static let variables = ProcessInfo.processInfo.environment.filter { name, value in
-        !value.isEmpty && (name == "SCHEDULER0_EXEC" || name.hasPrefix(MockVariables.prefix))
+    static var variables: [String: String] {
+        ProcessInfo.processInfo.environment.filter { name, value in
+            !value.isEmpty
+                && (["SCHEDULER0_EXEC", MockVariables.baseURL].contains(name) || name.hasPrefix(MockVariables.prefix))
+        }
     }
     static let isSweeping = ProcessInfo.processInfo.environment["SCHEDULER0_SWEEP"] != nil
     static let shared = Task.detached { try await TestServer() }

@@ -82,9 +82,9 @@ struct DifferenceList: ParsableCommand {
 
         ### Traps
 
-        After `POST /jobs`, the account's next list lacks the new jobs, and the list after that has them. They are listed
-        at once if this or a later task has returned state 2, a request has found one by its ID, the clock has been moved
-        or has run for a second, or a fault has touched the POST. Their runs are not delayed, and this quirk never warns.
+        The list that follows `POST /jobs` within a real second lacks that request's jobs, and the list after it has them.
+        They are listed at once if their task has returned state 2, a request has found one by its ID, the test has moved
+        the clock, or a fault has touched the POST. Their runs are not delayed, and this quirk never warns.
 
         \(table { $0.treatment == .reproducedInTests })
 

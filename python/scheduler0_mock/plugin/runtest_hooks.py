@@ -15,18 +15,15 @@ from ..errors import MockError
 from ..files import real_files
 from ..forwarding import RECEIVERS
 from ..printing import encodable, printable
-from ..world import World
+from ..world import World, begin_teardown
 from .keys import TITLE, WORLDS
 from .options import IS_RERUN, environment_lines
 from .pytest_internals import watch_finalizers
 from .run_world import Writes
+from .verdict import CLOCK_ADVICE
 
 #: The worlds' reports when a clean-up failed. The worlds are deleted before pytest reports that failure.
 _AT_CLEAN_UP = pytest.StashKey[dict[str, str]]()
-_ADVICE = (
-    "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
-    "or sync_time=True in the marker."
-)
 _VARIABLES_ADVICE = (
     "If the application reads SCHEDULER0_BASE_URL at import, set scheduler0_mock_environment = true in the ini file. "
     "If a fixture reads it, let that fixture request scheduler0_mock."
@@ -50,6 +47,8 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 def pytest_runtest_teardown(item: pytest.Item, nextitem: Optional[pytest.Item]) -> None:
     if WORLDS in item.stash:
         item.stash[WORLDS].next_test.item = nextitem
+        for world in item.stash[WORLDS].worlds.values():
+            begin_teardown(world)
         if IS_RERUN not in item.stash:
             watch_finalizers(item, partial(_note_failed_clean_up, item))
 
@@ -60,10 +59,10 @@ def _note_failed_clean_up(item: pytest.Item, error: BaseException) -> None:
         item.stash[_AT_CLEAN_UP] = _describe_worlds(item, "".join(format_exception_only(type(error), error)))
 
 
-def _describe_worlds(item: pytest.Item, output: str) -> dict[str, str]:
+def _describe_worlds(item: pytest.Item, output: str, has_run: bool = True) -> dict[str, str]:
     worlds = item.stash[WORLDS].worlds.values() if WORLDS in item.stash else ()
     has_fixed_url = bool(environment_lines(item.config))
-    return {world.url: _describe(world, output, has_fixed_url) for world in worlds}
+    return {world.url: _describe(world, output, has_fixed_url, has_run) for world in worlds}
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -84,7 +83,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     # The sweep prints its own findings, not this report.
     if report.failed and IS_RERUN not in item.stash:
         output = "\n".join([report.longreprtext, *dict(report.sections).values()]) if own else ""
-        texts = item.stash.get(_AT_CLEAN_UP, None) or _describe_worlds(item, output)
+        texts = item.stash.get(_AT_CLEAN_UP, None) or _describe_worlds(item, output, call.when != "setup")
         for url in [url for url, receiver in RECEIVERS.items() if receiver.errors and url not in texts]:
             texts[url] = "\n".join(_handler_errors(url))  # This world outlives the test.
         _add_sections(item, report, texts)
@@ -130,14 +129,17 @@ def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None
             report.sections.append(section)
 
 
-def _describe(world: World, output: str, has_fixed_url: bool) -> str:
+def _describe(world: World, output: str, has_fixed_url: bool, has_run: bool) -> str:
     try:
-        parameters = query(application_time=time.strftime("%FT%TZ", time.gmtime(time.time())), clock_advice=_ADVICE)
+        now = time.strftime("%FT%TZ", time.gmtime(time.time()))
+        parameters = query(application_time=now, clock_advice=CLOCK_ADVICE)
         try:
             # The application's clock does not matter if it cannot connect.
             trust = _certificate_advice(world, output)
-            lines = [*trust, world.call("GET", "test/summary" + ("" if trust else parameters))["text"].rstrip("\n")]
-            if not (trust or has_fixed_url) and (_REFUSED.search(output) or not Writes(world).has_any()):
+            report = world.call("GET", "test/summary" + ("" if trust else parameters))["text"].rstrip("\n")
+            cause, *rest = re.split(r"\n(?! )", report, maxsplit=1)
+            lines = [*trust, cause, *_handler_advice(world), *rest]
+            if not (trust or has_fixed_url) and (_REFUSED.search(output) or (has_run and not Writes(world).has_any())):
                 lines.append(_VARIABLES_ADVICE)
         except MockError as error:
             lines = [str(error)]
@@ -155,6 +157,15 @@ def _certificate_advice(world: World, output: str) -> list[str]:
     if not world.call("GET", "requests?limit=1")["requests"]:
         return ["https: no request has arrived, so a client may have rejected the mock's certificate", _TRUST_ADVICE]
     return []
+
+
+def _handler_advice(world: World) -> list[str]:
+    if world.url not in RECEIVERS:
+        return []
+    with real_files():
+        from ..receivers import handler_errors
+
+    return handler_errors.advice(RECEIVERS[world.url], bool(world.call("GET", "deliveries?limit=1")["deliveries"]))
 
 
 def _handler_errors(url: str) -> list[str]:

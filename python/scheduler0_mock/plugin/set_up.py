@@ -43,6 +43,7 @@ def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
     if not isinstance(faults, dict):
         faults = {name: {} for name in ([faults] if isinstance(faults, str) else faults)}
     options["faults"] = {name: members(with_http_headers(parameters)) for name, parameters in faults.items()}
+    options["syncTime"] = is_switched_on("sync_time", keywords, config)
     options["accept"] = as_list(keywords.get("accept"))
     request = {
         **options_of_run(config),

@@ -1,6 +1,7 @@
 """In a pytest run, the `SCHEDULER0_*` connection variables lead to the running test's world, or else nowhere."""
 
 import os
+import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING, Optional
@@ -8,6 +9,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from .keys import WORLDS
 from .options import EXEC, detect_exec, environment_lines, fail, is_on, option
 from .proxies import exemptions, has_proxy
 
@@ -51,6 +53,31 @@ def _server(url: Optional[str]) -> object:
         parts = urlsplit(url if "://" in (url or "") else f"//{url or ''}")
         return "127.0.0.1" if parts.hostname == "localhost" else parts.hostname, parts.port
     return url
+
+
+def _host(url: str) -> str:
+    with suppress(ValueError):
+        return urlsplit(url if "://" in url else f"//{url}").hostname or "localhost"
+    return "localhost"  # No client can connect to it.
+
+
+def _is_loopback(host: str) -> bool:
+    return bool(re.fullmatch(r"(.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|::1", host))
+
+
+class _CheckAfterFixtures:
+    """A fixture may have loaded a .env file. This is registered with the run's first world."""
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_call(self, item: pytest.Item) -> None:
+        if WORLDS in item.stash and (url := os.environ.get(URL)):
+            host = _host(url)
+            if not _is_loopback(host) and host not in [_host(each.url) for each in item.stash[WORLDS].worlds.values()]:
+                fail(
+                    f"a fixture has set {URL} to {host}, so this test could reach a real server. Let it be a default: "
+                    "load_dotenv() without override=True, or os.environ.setdefault. If tests need that URL, pass "
+                    "--scheduler0-mock-keep-variables"
+                )
 
 
 class _Refusal:
@@ -110,6 +137,8 @@ class Variables:
 
     def pytest_scheduler0_mock_world_ready(self, name: str, world: "World") -> None:
         """A named world gets the variables only until the fixture's own world is ready."""
+        if not self._keeps and not self._config.pluginmanager.has_plugin(_CheckAfterFixtures.__name__):
+            self._config.pluginmanager.register(_CheckAfterFixtures(), _CheckAfterFixtures.__name__)
         if self._has_fixed_url or (name and self._has_world):
             return
         self._of_test.undo()

@@ -15,6 +15,11 @@ from .own_world import OwnWorld
 from .pytest_internals import expects_failure
 from .strict import fail_on
 
+CLOCK_ADVICE = (
+    "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
+    "or sync_time=True in the marker."
+)
+
 
 class Verdict:
     def __init__(self, item: pytest.Item, collects_reports: bool) -> None:
@@ -68,7 +73,10 @@ class Verdict:
         return (own.is_strict or own.is_in_reports) and own.saved_report is None
 
     def _facts(self, continues: bool) -> dict[str, Any]:
-        return {"outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues}
+        return {
+            "outcome": "passed", "expectsFailure": expects_failure(self._item), "continues": continues,
+            "clockAdvice": CLOCK_ADVICE,
+        }
 
     def _keep(self, verdict: Any) -> None:
         self._forbidden += verdict["findings"]

@@ -1,11 +1,15 @@
 """Names the argument or call that may help when a handler fails on something that `deliver_to` has assumed."""
 
 import inspect
+import re
 from collections.abc import Iterator
 
 from .handling import Handling
 from .interfaces import INTERFACES
 from .targets import Target
+
+#: How libraries refuse a connection that belongs to another thread or loop.
+_OF_THREADS = re.compile(r"\b(thread|loop|greenlet)\b|is locked", re.IGNORECASE)
 
 
 def no_response(target: Target) -> str:
@@ -14,7 +18,7 @@ def no_response(target: Target) -> str:
 
 def advice_without_path(target: Target) -> list[str]:
     """A function with further parameters is taken for an application, which needs a path."""
-    if target.is_function or not inspect.isroutine(target.application):
+    if target.is_function or not target.is_ambiguous or not inspect.isroutine(target.application):
         return []
     kind = INTERFACES[target.interface]
     return [f'the target of deliver_to() counts as {kind}; if it is a function, pass interface="function"']
@@ -30,6 +34,11 @@ def advice_for(target: Target, handling: Handling) -> Iterator[str]:
         yield (
             "no running lifespan was found for the application; if it needs one, use "
             "`with TestClient(app) as client` and pass lifespan=client to deliver_to()"
+        )
+    if handling.is_outside_wait and any(_OF_THREADS.search(str(error)) for error in handling.errors):
+        yield (
+            "the webhook came outside an advance, so the handler ran beside the test, as in production; to run it on "
+            "the test's thread and event loop, give its job a later startDate, and advance"
         )
     if handling.is_inside_loop and raised(RuntimeError):
         yield (

@@ -1,7 +1,7 @@
 """Runs a handler where the framework's test client would: on the test's thread or event loop.
 
-Those are available only while the test waits for the server. A webhook that cannot wait until then is handled on a
-background thread or loop.
+The thread is available only while the test waits for a control call, such as an advance. At any other time a handler
+runs on another thread, as in production, and a coroutine runs on another loop if the test's is blocked.
 """
 
 import asyncio
@@ -22,8 +22,8 @@ from .waiters import WaitEnded, Waiter, on_new_thread
 
 __tracebackhide__ = True
 
-#: How long a webhook waits for the test's thread or loop, or for a duplicate that must run at the same time.
-WAIT_SECONDS = 2
+#: A loop that does not start a coroutine within this time is taken to be in a synchronous call of the API.
+_BLOCKED_SECONDS = 0.25
 
 
 class Dispatcher:
@@ -32,21 +32,24 @@ class Dispatcher:
     def __init__(self, target: Target) -> None:
         #: Whether a coroutine had to run on another loop, because a synchronous call blocked the test's.
         self.met_blocked_loop = False
+        #: Whether that call was an advance, or another one that has an asynchronous form.
+        self.met_blocked_wait = False
         self._target = target
         self._thread = threading.get_ident()
         self._context = copy_context()
         self._connections = DjangoConnections()
-        self._changed = threading.Condition()
+        self._lock = threading.RLock()
         self._waiters: list[Waiter] = []
         self._is_closed = False
+        #: The loops that were found blocked, and have not run since.
+        self._blocked: set[Loop] = set()
         #: The loop that a synchronous test runs while it waits. It is a lifespan's idle loop, or one created here.
         self._foreground: Optional[Loop] = None
         self._background: Optional[BackgroundLoop] = None
 
     def close(self) -> None:
-        with self._changed:
+        with self._lock:
             self._is_closed = True
-            self._changed.notify_all()
         if self._foreground and not self._foreground.is_running() and not self._target.lifespan:
             close_idle(self._foreground)
         if self._background:
@@ -57,25 +60,22 @@ class Dispatcher:
     def waiting(self, is_blocking: bool) -> Iterator[Waiter]:
         """Lends the caller's thread or event loop to the handlers."""
         waiter = Waiter(is_blocking)
-        with self._changed:
+        with self._lock:
             # Tasks that earlier handlers have started go on meanwhile.
             if self._can_run_foreground(waiter):
                 waiter.hosted_loop = self._foreground
             self._waiters.append(waiter)
-            self._changed.notify_all()
         try:
             yield waiter
         finally:
-            with self._changed:
+            with self._lock:
                 self._waiters.remove(waiter)
                 waiter.end()
 
     def run(self, handling: Handling) -> None:
         """Runs the handler, waits for it to finish, and propagates its exception."""
         while True:
-            with self._changed:
-                if not (handling.is_urgent or self._waiters or self._is_closed):
-                    self._changed.wait(WAIT_SECONDS)
+            with self._lock:
                 if self._is_closed:
                     return handling.respond(Response(503, body=b"deliver_to() has ended"))
                 waiter = self._waiters[-1] if self._waiters else None
@@ -84,6 +84,7 @@ class Dispatcher:
 
     def _run_with(self, waiter: Optional[Waiter], handling: Handling) -> None:
         target = self._target
+        handling.is_outside_wait = not waiter
         running = running_loops() if target.is_async else {}
         lifespan = self._lifespan(waiter, running)
         handling.lacks_lifespan = target.interface == "asgi" and not lifespan
@@ -130,10 +131,11 @@ class Dispatcher:
         loop = of_lifespan or (waiter and waiter.loop) or running.get(self._thread)
         if loop and waiter and loop is waiter.loop:
             self.met_blocked_loop |= waiter.is_blocking
+            self.met_blocked_wait |= waiter.is_blocking
             return self._background_loop() if waiter.is_blocking else loop
         if loop and loop.is_running() and loop is not self._foreground:
             return loop
-        with self._changed:
+        with self._lock:
             for host in filter(self._can_run_foreground, reversed(self._waiters)):
                 self._foreground = self._foreground or of_lifespan or new_loop()
                 if host.run_loop(self._foreground, until=handling):
@@ -141,7 +143,7 @@ class Dispatcher:
         return self._background_loop()
 
     def _background_loop(self) -> Loop:
-        with self._changed:
+        with self._lock:
             self._background = self._background or BackgroundLoop()
             return self._background.loop
 
@@ -160,8 +162,10 @@ class Dispatcher:
 
         task: Outcome[asyncio.Task[None]] = Outcome()
         loop.call_soon_threadsafe(task.settle, lambda: asyncio.ensure_future(run()))
-        # A synchronous call of the API, such as a test invocation, may block the loop until this webhook is handled.
-        if may_be_blocked and not task.wait(WAIT_SECONDS) and task.claim():
+        # A synchronous call of the API may block the loop until this webhook is handled.
+        if may_be_blocked and not task.wait(0 if loop in self._blocked else _BLOCKED_SECONDS) and task.claim():
             self.met_blocked_loop = True
+            self._blocked.add(loop)
+            loop.call_soon_threadsafe(self._blocked.discard, loop)
             asyncio.run_coroutine_threadsafe(run(), self._background_loop())
         outcome.result()

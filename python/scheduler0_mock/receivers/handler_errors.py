@@ -23,13 +23,19 @@ def describe(receiver: Receiver) -> list[str]:
         lines.append(f"and {len(newest) - _MOST_SHOWN} more from other places")
     if len(receiver.errors) == MOST_ERRORS:
         lines.append(f"only the last {MOST_ERRORS} exceptions are counted")
-    if receiver.met_blocked_loop:
+    return lines
+
+
+def advice(receiver: Receiver, has_missed_webhooks: bool) -> list[str]:
+    """What may help. `has_missed_webhooks` says whether the world has sent webhooks elsewhere."""
+    lines = sorted(receiver.advice) + (receiver.advice_if_unused if has_missed_webhooks else [])
+    if receiver.met_blocked_wait and receiver.errors:
         lines.append(
             "a synchronous call blocked the test's event loop, so the handler ran on another one; "
             "use `await scheduler0_mock.advance_async(...)` to advance, and a thread for any other call, "
             "as in `await asyncio.to_thread(scheduler0_mock.run, 1)`"
         )
-    return lines + sorted(receiver.advice) + receiver.advice_if_unused
+    return lines
 
 
 def _traceback(error: BaseException) -> str:

@@ -47,10 +47,12 @@ class Response:
 class Handling:
     """One call of the handler, including the background work that follows its response."""
 
-    def __init__(self, webhook: Webhook, is_urgent: bool) -> None:
+    def __init__(self, webhook: Webhook, is_paired: bool) -> None:
         self.webhook = webhook
-        #: Whether the webhook must be handled at once, without waiting for the test to call `advance`.
-        self.is_urgent = is_urgent
+        #: Whether it is one of two copies that must be handled at the same time.
+        self.is_paired = is_paired
+        #: Whether it came while the test was not waiting for an advance or another control call.
+        self.is_outside_wait = False
         #: This is None until the handler has sent a complete response.
         self.response: Optional[Response] = None
         #: What a function has returned. Its headers are not part of the response.

@@ -15,7 +15,7 @@ from .addresses import keep_redirect, restore_redirected
 from .advice import advice_for, advice_without_path, no_response
 from .connections import Connection
 from .deadlines import Deadlines
-from .dispatcher import WAIT_SECONDS, Dispatcher
+from .dispatcher import Dispatcher
 from .handling import Handling, Response, Webhook
 from .listener import Listener
 from .targets import Target
@@ -24,9 +24,8 @@ from .waiters import Waiter, ends_the_test, on_new_thread
 __tracebackhide__ = True
 Result = TypeVar("Result")
 
-#: The server sets this header on a webhook that must not wait for `advance`. Its value is `true`, or `pair` on two
-#: duplicates that must be handled at the same time.
-_URGENT = "x-mock-urgent"
+#: The server sets this header on two copies that must be handled at the same time. One waits this long for the other.
+_PAIR, _PAIR_SECONDS = "x-mock-pair", 2
 #: This header holds the scheme and host of the executor's own URL.
 _ORIGIN = "x-mock-origin"
 #: If the world sets a webhook timeout, this header holds it in milliseconds, or `none`.
@@ -34,10 +33,12 @@ _TIMEOUT = "x-mock-timeout"
 _USUAL_TIMEOUT = 30_000
 #: A receiver keeps this many exceptions, and drops the oldest.
 MOST_ERRORS = 100
+_LONGEST_ERROR = 4000
 
 
 class Receiver:
-    def __init__(self, target: Target, has_path: bool) -> None:
+    def __init__(self, target: Target, has_path: bool, report_error: Callable[[str], None]) -> None:
+        """`report_error` tells the server of an exception that the webhook's response does not show."""
         self.target = target
         self.sees_headers = target.sees_headers
         self.errors: list[BaseException] = []
@@ -47,6 +48,7 @@ class Receiver:
         self.advice_if_unused = [] if has_path else advice_without_path(target)
         #: What a wait has raised last. A handler's error on the test's thread reaches `errors` only afterwards.
         self._raised: Optional[BaseException] = None
+        self._report_error = report_error
         self._dispatcher = Dispatcher(target)
         self._lock = threading.Lock()
         self._pair = threading.Barrier(2)
@@ -59,6 +61,10 @@ class Receiver:
     @property
     def met_blocked_loop(self) -> bool:
         return self._dispatcher.met_blocked_loop
+
+    @property
+    def met_blocked_wait(self) -> bool:
+        return self._dispatcher.met_blocked_wait
 
     def forget_failures(self) -> None:
         self.errors, self.advice = [], set()
@@ -110,11 +116,11 @@ class Receiver:
 
         A complete response is sent shortly before the server's timeout, even if work is still running.
         """
-        urgency, origin, timeout = webhook.take_headers(_URGENT, _ORIGIN, _TIMEOUT)
+        pair, origin, timeout = webhook.take_headers(_PAIR, _ORIGIN, _TIMEOUT)
         scheme, _, executor_host = (origin or "http://").partition("://")
         webhook.scheme, webhook.host = self.target.scheme or scheme, self.target.host
         restore_redirected(webhook)
-        handling = Handling(webhook, is_urgent=urgency is not None)
+        handling = Handling(webhook, is_paired=pair is not None)
 
         seconds = None if timeout == "none" else int(timeout or _USUAL_TIMEOUT) / 1000
         margin = min(1.0, seconds / 4) if seconds else 0
@@ -131,9 +137,9 @@ class Receiver:
 
         if seconds:
             self._deadlines.add(seconds - margin, release_early)
-        if urgency == "pair":
+        if handling.is_paired:
             with suppress(threading.BrokenBarrierError):
-                self._pair.wait(WAIT_SECONDS)
+                self._pair.wait(_PAIR_SECONDS)
         self.handle(handling)
         # Once `release_early` has begun, the connection must carry no other webhook for it to respond to.
         release(is_last=bool(seconds) and not self._deadlines.cancel(release_early))
@@ -141,14 +147,22 @@ class Receiver:
     def handle(self, handling: Handling) -> None:
         """Runs the handler and its background work, and always sets a response. Every webhook passes through here."""
         try:
-            frameworks.watch_exceptions(self.target.layers, self._watched_signals)
+            frameworks.watch_exceptions(self._watched_signals)
             self._dispatcher.run(handling)
             if not handling.is_responded:
                 raise RuntimeError(no_response(self.target))
         except BaseException as error:
             handling.note(error)
-            handling.respond(Response(500, body=f"{type(error).__name__}: {error}".encode(errors="replace")))
+            handling.respond(Response(500, body=_headline(error)))
+        if handling.response and handling.response.status < 400:
+            for each in handling.errors:
+                if isinstance(each, Exception):
+                    self._report_error(_headline(each)[:_LONGEST_ERROR].decode(errors="replace"))
         with self._lock:
             self.errors = [*self.errors, *handling.errors][-MOST_ERRORS:]
             self.advice = self.advice.union(advice_for(self.target, handling))
             self.advice_if_unused = []
+
+
+def _headline(error: BaseException) -> bytes:
+    return f"{type(error).__name__}: {error}".encode(errors="replace")

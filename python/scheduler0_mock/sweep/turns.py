@@ -79,7 +79,7 @@ class Turns:
 
         def handle_in_turns(receiver: Receiver, handling: Handling) -> None:
             with self._turn:
-                self._is_alone[handling] = not handling.is_urgent
+                self._is_alone[handling] = not handling.is_paired
             handle(receiver, handling)
             with self._turn:
                 del self._is_alone[handling]
@@ -89,7 +89,7 @@ class Turns:
 
         def call_in_step(target: Target, handling: Handling, state: Any) -> Optional[Awaitable[None]]:
             rest = call_handler(target, handling, state)
-            return self._in_step(rest) if rest and handling.is_urgent else rest
+            return self._in_step(rest) if rest and handling.is_paired else rest
 
         def call(world: World, method: str, *more: Any, **named: Any) -> Any:
             if method == "GET":

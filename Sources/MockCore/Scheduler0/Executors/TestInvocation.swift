@@ -50,7 +50,7 @@ enum TestInvocation {
         }
         let delivery = api.engine.withFaults(
             WebhookCall(executor: executor, api: api)
-                .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload, isAwaited: true))
+                .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload))
         let started = request.now
         var webhook = PendingWebhook(delivery: delivery) { _, result in
             invocation.response(succeeded: result.succeeded, started: started, finished: started + result.took)

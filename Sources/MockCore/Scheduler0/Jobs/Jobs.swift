@@ -21,7 +21,8 @@ enum Jobs {
         let account = try request.accountID
         var owners: [any StoredValue] = project.map { [account, $0] } ?? [account]
         var total = try request.liveCount("jobs", parent: project)
-        if case let new = request.api.quirkState.unlistedJobs.take(account: account, request.api.engine.clock),
+        if case let new = request.api.quirkState.unlistedJobs.take(
+            account: account, wall: request.api.engine.clock.wall),
             !new.isEmpty, request.has(.newJobsAreUnlisted)
         {
             let isNew = "jobs.id IN (SELECT value FROM json_each(?))"
@@ -97,7 +98,7 @@ enum Jobs {
         if output != nil, request.has(.newJobsAreUnlisted) {
             request.api.quirkState.unlistedJobs.add(
                 response.notes.createdJobs, task: try engine.lastID(of: "tasks", request.db), account: account,
-                engine.clock)
+                wall: engine.clock.wall)
         }
         return response
     }
@@ -284,7 +285,7 @@ enum Jobs {
             throw Problem.jobUnknown
         }
         if request.isSubjectToFaults {
-            request.api.quirkState.unlistedJobs.reveal(upToJob: id, account: found.accountID)
+            request.api.quirkState.unlistedJobs.reveal(job: id)
         }
         return found
     }

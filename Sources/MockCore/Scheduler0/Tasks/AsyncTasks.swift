@@ -44,7 +44,7 @@ enum AsyncTasks {
     }
 
     private static func reveal(_ task: StoredTask, _ request: Request) {
-        request.api.quirkState.unlistedJobs.reveal(upToTask: task.id, account: task.accountID)
+        request.api.quirkState.unlistedJobs.reveal(task: task.id, account: task.accountID)
     }
 
     /// A GET waits up to 30 s for a task that progresses by itself. If only the test can move the task (a manual pace,

@@ -62,7 +62,7 @@ struct Planner {
             if try isLocal(executor: job.executorID) { return api.markTriggered(.reportedJobsStayActive) }
             return try RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: queued)
         }
-        var message: String { "on the real server the next run stays at \(queued); here it is at \(next)" }
+        var message: String { "on the real server the next run stays at \(queued), and does not move to \(next)" }
         return next != queued && api.isOnElseReport(.plannedRunStays, message)
     }
 

@@ -1,27 +1,26 @@
 extension Scheduler0 {
     /// Where an executor's webhooks go: to its URL, or with that URL's login, path and query to another base URL.
-    ///
-    /// - Returns: The URL, and whether it is the one of the world's ``Forwarding``.
-    func webhookDestination(of executor: StoredExecutor) -> (url: String, isForwarded: Bool) {
-        if executor.isOfContractSuite { return (engine.absolute(executor.webhookURL), false) }
+    func webhookDestination(of executor: StoredExecutor) -> (url: String, receiver: Delivery.Receiver) {
+        if executor.isOfContractSuite { return (engine.absolute(executor.webhookURL), .executor) }
         let forwarding = shared.forwarding
+        let receiver = forwarding?.receiver ?? .application
         if let forwarding, let path = forwarding.path, executor.id == Forwarding.executorID {
-            return (forwarding.base + path, true)
+            return (forwarding.base + path, receiver)
         }
         let url = engine.absolute(executor.webhookURL)
         let sinks = engine.absolute("/__sink/")
-        guard let base = forwarding?.base ?? options.forwardTo else { return (url, false) }
+        guard let base = forwarding?.base ?? options.forwardTo else { return (url, .executor) }
         if forwarding == nil, let path = options.forwardPath, executor.id == Forwarding.executorID {
-            return (base + path, false)
+            return (base + path, receiver)
         }
         // An exported executor keeps its original path and query after the name of its sink.
         let original = url.hasPrefix(sinks) ? url.dropFirst(sinks.count).drop { $0 != "/" && $0 != "?" } : ""
-        if original.hasPrefix("/") { return (base + original, forwarding != nil) }
-        if forwarding != nil, isSink(url) { return (url, false) }
+        if original.hasPrefix("/") { return (base + original, receiver) }
+        if forwarding != nil, isSink(url) { return (url, .executor) }
         let parts = URLParts(url)
         var destination = URLParts(base)
         if let login = parts.userInfo { destination.authority = "\(login)@\(destination.hostAndPort ?? "")" }
-        return (destination.origin + destination.path + parts.path + parts.querySuffix, forwarding != nil)
+        return (destination.origin + destination.path + parts.path + parts.querySuffix, receiver)
     }
 
     /// Returns advice for when `--forward-to` has sent a sink's path to the application, which probably lacks it.
