@@ -14,7 +14,7 @@ type Options struct {
 	Seed string
 	// Now is where the clock starts; by default 2026-01-01T00:00:00Z.
 	Now time.Time
-	// Profile is "realistic" (the default), "documented" or "server".
+	// Profile is "documented", "lenient", "realistic" (the default) or "server".
 	Profile string
 	// APILevel is "1.0" or "1.2" (the default).
 	APILevel string

@@ -38,7 +38,7 @@ export interface Options {
   now?: Date | string;
   /** By default "frozen". */
   clock?: "frozen" | "ticking" | "real";
-  profile?: "realistic" | "documented" | "server";
+  profile?: "documented" | "lenient" | "realistic" | "server";
   /** Single deviations of the real server, on or off. */
   quirks?: Record<string, boolean>;
   deliveries?: "live" | "simulated";

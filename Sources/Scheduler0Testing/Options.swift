@@ -7,7 +7,7 @@ extension TestWorld {
         public var now: Timestamp?
         /// The default is `.frozen`, the only mode in which `advance` works.
         public var clock: ClockMode?
-        /// The default is `.realistic`.
+        /// The default is `.realistic`, or `.lenient` at API level 1.0.
         public var profile: Profile?
         /// The quirks that are switched on or off whatever the profile, by their names in
         /// `scheduler0-mock differences`.
@@ -91,7 +91,9 @@ extension TestWorld {
 
     /// Whose behaviour the mock follows where the API documentation and the real server disagree.
     public struct Profile: RawRepresentable, Hashable, Sendable {
-        /// Does what the real server was seen to do, wherever the API documentation is silent.
+        /// Accepts what the API documentation shows, and follows the real server where that is silent.
+        public static let lenient = Profile(rawValue: "lenient")
+        /// Also reproduces production's refusals and races.
         public static let realistic = Profile(rawValue: "realistic")
         /// Follows the API documentation, and reports where the real server would differ.
         public static let documented = Profile(rawValue: "documented")

@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -49,7 +50,7 @@ import WireJSON
         #expect(response.data == "credential expired")
     }
 
-    @Test func anArchivedOrDeletedCredentialGets401() {
+    @Test(.without("archived-authenticates")) func anArchivedOrDeletedCredentialGets401() {
         let archived = credential(["read"])
         #expect(test.call("POST", "/credentials/\(archived.id)/archive", ["archivedBy": "t"]).status == 204)
         #expect(test.call("GET", "/projects", as: archived.headers).status == 401)

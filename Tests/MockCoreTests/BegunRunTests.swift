@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -26,7 +27,7 @@ import WireJSON
 
     private var remaining: JSON? { test.call("GET", "/accounts/123/execution-count").data["executionCount"] }
 
-    @Test(arguments: ["PT0S", "PT2S"])
+    @Test(.without("attempts-are-paid", "retries-of-retries"), arguments: ["PT0S", "PT2S"])
     func updatingAJobKeepsItsPendingRetry(_ pause: String) throws {
         let job = job([["result": "failure"]])
         try test.advance(by: pause)
@@ -51,7 +52,9 @@ import WireJSON
         #expect(remaining == 999)
     }
 
-    @Test func aSlowOutcomeIsLoggedAlsoWhenTheJobIsSwitchedOffOrDeleted() throws {
+    @Test(.without("attempts-keep-their-request")) func aSlowOutcomeIsLoggedAlsoWhenTheJobIsSwitchedOffOrDeleted()
+        throws
+    {
         let off = job([["result": "success", "delay": "PT30S"]])
         let gone = job([["result": "success", "delay": "PT30S"]])
         try test.advance(by: "PT2S")
@@ -63,7 +66,7 @@ import WireJSON
         }
     }
 
-    @Test func aJobSwitchedOffIsNotRetriedAndItsNextRunHasTheNextVersion() throws {
+    @Test(.documented) func aJobSwitchedOffIsNotRetriedAndItsNextRunHasTheNextVersion() throws {
         let job = job([["result": "failure"]])
         change(job, ["status": "inactive"])
         try test.advance(by: "PT1M")
@@ -74,7 +77,8 @@ import WireJSON
         #expect(test.log(job)[3].hasPrefix("success v2 last 01T01:00:00"))
     }
 
-    @Test func anUpdateDuringADeliveryAppliesToTheNextRun() throws {
+    @Test(.without("finished-jobs-are-rewritten", "planned-run-stays"))
+    func anUpdateDuringADeliveryAppliesToTheNextRun() throws {
         let job = test.job(["spec": "0 * * * *", "executorId": .int(test.webhook())])
         let delivery = try #require(test.world.takeDeliveries().first)
         change(job, ["startDate": "2026-02-01T00:00:00Z"])
@@ -94,7 +98,7 @@ import WireJSON
         #expect(remaining == 999)
     }
 
-    @Test func withoutItsExecutorAJobFails() throws {
+    @Test(.without("deleted-executors-work", "first-run-at-once")) func withoutItsExecutorAJobFails() throws {
         let executor = test.webhook()
         let job = test.job(["spec": "30 * * * *", "executorId": .int(executor)])
         test.call("DELETE", "/executors/\(executor)", ["deletedBy": "t"])
@@ -102,7 +106,8 @@ import WireJSON
         #expect(test.log(job)[1].hasPrefix("failed v1"))
     }
 
-    @Test func aCompletedOrEndedJobCannotBeReactivated() throws {
+    @Test(.without("idle-jobs-stay-idle", "runs-after-end-date")) func aCompletedOrEndedJobCannotBeReactivated() throws
+    {
         let once = test.job(["startDate": "2026-01-01T00:00:00Z"])
         let ended = test.job(["spec": "0 * * * *", "endDate": "2026-01-01T02:30:00Z"])
         try test.advance(by: "PT2H40M")

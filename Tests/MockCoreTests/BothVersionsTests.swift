@@ -12,7 +12,7 @@ import WireJSON
 
     private func world(replaces: Bool? = nil) throws -> TestWorld {
         try TestWorld {
-            ($0.profile, $0.assumesLevel, $0.deliveries) = (.realistic, true, .simulated)
+            ($0.isForTests, $0.deliveries) = (true, .simulated)
             $0.quirks = ["task-events-first": false]
             $0.quirks["update-replaces-job"] = replaces
         }
@@ -47,7 +47,7 @@ import WireJSON
         try test.advance(by: span)
         let response = put(changes, to: job, test)
         let found = finding(response)
-        #expect(response.status == 200 && found?.standing == words.map { _ in .grave })
+        #expect(response.status == 200 && found?.failsTest == words.map { _ in true })
         if let words, let found { #expect("\(found.sentence) \(found.instead)".contains(words)) }
     }
 

@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -12,7 +13,8 @@ import WireJSON
     }
 
     /// Tests commonly begin this way: the seed creates jobs, and then the test sets its own time.
-    @Test func jobsThatHaveNotRunFollowAClockSetBack() throws {
+    @Test(.without("first-run-at-once", "first-run-at-start-date")) func jobsThatHaveNotRunFollowAClockSetBack() throws
+    {
         let test = try TestWorld { $0.clock = .real }
         let hourly = test.job(["spec": "30 * * * *"])
         let later = test.job(["spec": "30 * * * *", "startDate": "2025-06-01T02:00:00Z"])
@@ -41,7 +43,7 @@ import WireJSON
         #expect(set(test, "2026-03-01T00:30:00Z")["nextDue"] == "2026-03-01T01:00:00Z")
     }
 
-    @Test func anIntervalJobDoesNotDriftWhenUpdatedOrDelayed() throws {
+    @Test(.without("first-run-at-once")) func anIntervalJobDoesNotDriftWhenUpdatedOrDelayed() throws {
         let test = try TestWorld { $0.clock = .real }
         let job = test.job(["spec": "@every 1m", "executorId": .int(test.webhook())])
         test.wall += .seconds(20)

@@ -41,7 +41,7 @@ import WireJSON
     @Test(.needs("python3")) func aDatabaseOfANewerVersionIsRejected() throws {
         let path = try path()
         _ = try TestWorld(database: path)
-        try StateTests.sqlite("INSERT INTO grdb_migrations VALUES ('9 later')", at: path)
+        try StateTests.sqlite("INSERT INTO grdb_migrations VALUES ('99 later')", at: path)
         #expect(
             try refusal(path) == "cannot open the database FILE: it was written by a newer version of this program")
     }

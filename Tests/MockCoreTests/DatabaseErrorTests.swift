@@ -2,6 +2,7 @@ import CivilTime
 import Foundation
 import MockCore
 import MockEngine
+import TestTraits
 import Testing
 import WireJSON
 
@@ -26,7 +27,7 @@ import WireJSON
         try world.closeDatabase()
     }
 
-    @Test func aReadThatDecidesSomethingThrows() {
+    @Test(.without("first-run-at-once")) func aReadThatDecidesSomethingThrows() {
         #expect(throws: DatabaseError.self) { try world.dueWebhooks(after: created) }
         #expect(throws: DatabaseError.self) { try world.earlyWebhook(before: created) }
         #expect(throws: DatabaseError.self) { try world.earlyOutcomes() }
@@ -36,7 +37,7 @@ import WireJSON
         #expect(throws: DatabaseError.self) { try world.readClockOverview() }
     }
 
-    @Test func aReadForAHintLogsItsError() {
+    @Test(.without("first-run-at-once")) func aReadForAHintLogsItsError() {
         let hints: [String: (World) -> Void] = [
             "the next run": { _ = $0.nextRun },
             "the idle jobs": { _ = $0.idleJobs(amongFirst: 1) },

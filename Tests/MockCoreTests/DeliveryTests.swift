@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -18,7 +19,7 @@ import WireJSON
         return seen
     }
 
-    @Test func aWebhookGetsMethodSecretAndTheJob() throws {
+    @Test(.without("zero-dates")) func aWebhookGetsMethodSecretAndTheJob() throws {
         let executor = test.webhook(["webhookSecret": "s3cret"])
         let job = test.job([
             "spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z", "executorId": .int(executor), "data": "payload",
@@ -50,7 +51,7 @@ import WireJSON
         #expect(jobs.allSatisfy { test.log($0).last?.hasPrefix("success") == true })
     }
 
-    @Test func aFailedDeliveryIsLoggedAsAFailedExecution() throws {
+    @Test(.without("zero-dates")) func aFailedDeliveryIsLoggedAsAFailedExecution() throws {
         let job = test.job(["startDate": "2026-01-01T01:00:00Z", "executorId": .int(test.webhook())])
         let report = try test.advance(by: "PT1H") { _ in false }
         #expect(report["failed"] == 1)
@@ -69,7 +70,7 @@ import WireJSON
         #expect(test.log(job).filter { $0.hasPrefix("success") }.count == 1)
     }
 
-    @Test func aJobCreatedByAReceiverRunsInTheSameAdvance() throws {
+    @Test(.without("zero-dates")) func aJobCreatedByAReceiverRunsInTheSameAdvance() throws {
         test.job(["startDate": "2026-01-01T01:00:00Z", "executorId": .int(test.webhook())])
         var second: Int64 = 0
         try test.advance(by: "PT5H") { _ in

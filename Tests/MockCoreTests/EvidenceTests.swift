@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -44,7 +45,7 @@ import WireJSON
         #expect(dates == Array(repeating: "2026-01-02T09:00:00-05:00", count: 3))
     }
 
-    @Test(arguments: [(false, nil), (true, "0001-01-01T00:00:00Z")] as [(Bool, String?)])
+    @Test(.without("zero-dates"), arguments: [(false, nil), (true, "0001-01-01T00:00:00Z")] as [(Bool, String?)])
     func theFirstWebhookHasTheLastStatusScheduled(_ isReal: Bool, _ date: String?) throws {
         let test = isReal ? try real() : try TestWorld()
         test.soundJob()
@@ -92,7 +93,7 @@ import WireJSON
         #expect(test.call("POST", "/executors/456/test-invoke", ["age": "0s"]).status == 200)
     }
 
-    @Test func aLocalExecutorIsRegisteredWithoutDescriptionAndItsReportsStopNoJob() throws {
+    @Test(.without("zero-dates")) func aLocalExecutorIsRegisteredWithoutDescriptionAndItsReportsStopNoJob() throws {
         let test = try TestWorld()
         let body: JSON = ["name": "l", "command": "c", "createdBy": "t", "description": "d", "tags": ["x"]]
         let id = test.call("POST", "/local-executors", body).data["id"]?.intValue ?? 0

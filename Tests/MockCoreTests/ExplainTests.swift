@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -14,6 +15,7 @@ import WireJSON
     }
 
     @Test(
+        .without("first-run-at-once"),
         arguments: [
             (["spec": "0 9 * * *", "status": "inactive"], "inactive"),
             (["spec": "0 9 * * *", "endDate": "2025-12-31T00:00:00Z"], "ended"),

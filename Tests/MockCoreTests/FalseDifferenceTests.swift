@@ -2,8 +2,8 @@ import MockCore
 import Testing
 import WireJSON
 
-/// A difference is reported only if the real server would behave differently. Each quirk's scenario is repeated with
-/// one more thing wrong or missing in a request, where a later check may make both servers agree.
+/// An accepted request gets a difference only if the real server would behave differently. Each quirk's scenario is
+/// repeated with one more thing wrong or missing in a request.
 @Suite struct FalseDifferenceTests {
     private typealias Step = TestWorld.Step
 
@@ -16,7 +16,7 @@ import WireJSON
 
     private func world(for quirk: Quirk) throws -> TestWorld {
         try TestWorld {
-            $0.deliveries = .simulated
+            ($0.profile, $0.apiLevel, $0.deliveries) = (.documented, .v1_0, .simulated)
             if quirk == .systemAccountUnchecked { $0.seed = .empty }
         }
     }
@@ -52,10 +52,7 @@ import WireJSON
     /// The request with each field left out, and with each of some wrong values.
     private func variations(of request: HTTPRequest) -> [HTTPRequest] {
         var varied = request
-        guard let body = try? JSON.parse(request.body), let fields = (body[0] ?? body).objectValue else {
-            varied.query.append((name: "offset", value: "x"))
-            return request.query.isEmpty ? [] : [varied]
-        }
+        guard let body = try? JSON.parse(request.body), let fields = (body[0] ?? body).objectValue else { return [] }
         let wrong: JSONObject =
             request.path.hasPrefix("/api/v1/jobs")
             ? ["retryMax": -1, "executorId": 99, "status": "inactive", "endDate": "2026-01-01T01:00:00Z"]
@@ -72,7 +69,8 @@ import WireJSON
     /// Only a server retries a test invocation, so the recorded timelines test that warning.
     @Test(
         arguments: Quirk.allCases.filter {
-            $0.facts.isReported && $0.facts.evidence != .flask && !$0.isWarningOnly && $0 != .testInvokeRetries
+            $0.facts.isReported && $0.facts.evidence != .flask && $0.facts.reproduced != .never
+                && $0 != .testInvokeRetries && $0.warnedAs == $0
         })
     func aReportedDifferenceShowsInTheBehaviour(_ quirk: Quirk) throws {
         let scenario = try world(for: quirk)
@@ -84,54 +82,15 @@ import WireJSON
                 var steps = scenario.steps
                 steps[index] = .api(request)
                 let here = try outcome(of: steps, quirk)
-                let response = here.responses[index]
+                guard request.body == original.body || here.responses[index].status < 400 else { continue }
                 let sent: Comment = "\(request.path) \(request.query) \(String(decoding: request.body, as: UTF8.self))"
                 guard here.differences.contains(quirk.name) else { continue }
                 reported += 1
                 let there = try outcome(of: steps, quirk, change: (0, ["quirks": .object([quirk.name: true])]))
                 #expect(there.seen != here.seen, sent)
-                // This quirk is about what a refused request leaves behind.
-                guard response.status >= 400, !response.differences.isEmpty, quirk != .failedSchedulesCount else {
-                    continue
-                }
-                let real = try outcome(of: Array(steps[...index]), quirk, change: (index, ["profile": "server"]))
-                #expect(real.responses[index].status != response.status, sent)
             }
         }
         #expect(reported > 0)
-    }
-
-    @Test(arguments: ["documented", "server"])
-    func anExpiredAndArchivedKeyGets401WithoutADifference(profile: String) throws {
-        let seed: JSON = [
-            "extends": "quickstart", "settings": ["profile": .string(profile)],
-            "credentials": [["apiKey": "api-key", "expiresAt": "+1h"]],
-        ]
-        let test = try TestWorld { $0.seed = .document(seed, name: "seed") }
-        try test.advance(by: "P2D")
-        #expect(test.control("GET", "state").json["credentials"]?[0]?["archived"] == true)
-        #expect(test.call("GET", "/projects/123").status == 401)
-        #expect(test.differences == [])
-    }
-
-    @Test(arguments: [["seconds": 60], ["seconds": "x"], ["seconds": 60, "unknown": 1], ["name": "n"]] as [JSON])
-    func aFlaskPatchIsReportedOnlyIfItsStatusDiffers(body: JSON) throws {
-        let responses = try [Profile.documented, .server].map { profile in
-            let test = try TestWorld { $0.profile = profile }
-            _ = test.flask("POST", "/jobs", ["id": "j", "func": "a:b", "trigger": "interval", "hours": 1])
-            let request = HTTPRequest(method: "PATCH", path: "/scheduler/jobs/j", body: body.serialized())
-            return try #require(test.world.handle(request, wall: test.wall).now)
-        }
-        #expect(responses[0].differences.isEmpty == (responses[0].status == responses[1].status))
-    }
-
-    @Test func confirmingADifferenceChangesNothing() throws {
-        let test = try TestWorld()
-        let before = test.control("GET", "state").json
-        let body: JSON = ["name": "n", "type": "my_local_box", "command": "true", "createdBy": "t"]
-        #expect(test.call("POST", "/executors", body).differences.map(\.name) == ["any-executor-type"])
-        #expect(test.control("GET", "state").json == before)
-        #expect(test.world.triggeredQuirks == [])
     }
 }
 

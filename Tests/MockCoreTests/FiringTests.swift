@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -9,7 +10,9 @@ import WireJSON
 
     init() throws { test = try TestWorld() }
 
-    @Test func aRecurringJobLeavesARowWhenScheduledAndOneWhenRun() throws {
+    @Test(.without("last-execution-unset", "zero-dates")) func aRecurringJobLeavesARowWhenScheduledAndOneWhenRun()
+        throws
+    {
         let job = test.job(["spec": "0 * * * *"])
         try test.advance(by: "PT1H30M")
         #expect(
@@ -34,7 +37,7 @@ import WireJSON
         #expect(rows?[0]?["uniqueId"]?.stringValue?.hasSuffix(ending) == true)
     }
 
-    @Test func theFirstRunIsTheFirstInstantFromStartDateOn() throws {
+    @Test(.without("first-run-at-start-date")) func theFirstRunIsTheFirstInstantFromStartDateOn() throws {
         let onGrid = test.job(["spec": "0 9 * * *", "startDate": "2026-01-03T09:00:00Z"])
         let offGrid = test.job(["spec": "0 9 * * *", "startDate": "2026-01-03T09:00:01Z"])
         let past = test.job(["spec": "0 9 * * *", "startDate": "2024-01-01T00:00:00Z"])
@@ -53,7 +56,7 @@ import WireJSON
         #expect(test.explain(job)["reason"] == "ended")
     }
 
-    @Test func aJobWithoutSpecRunsOnceAtItsStartDate() throws {
+    @Test(.without("zero-dates")) func aJobWithoutSpecRunsOnceAtItsStartDate() throws {
         let job = test.job(["startDate": "2026-01-01T06:00:00Z"])
         try test.advance(by: "PT5H59M59S")
         #expect(test.log(job).count == 1)
@@ -67,19 +70,19 @@ import WireJSON
         #expect(test.explain(job)["reason"] == "completed")
     }
 
-    @Test func aJobWithoutSpecWhoseStartDateIsPastRunsAtOnce() {
+    @Test(.without("zero-dates")) func aJobWithoutSpecWhoseStartDateIsPastRunsAtOnce() {
         let job = test.job(["startDate": "2024-01-01T00:00:00Z"])
         #expect(test.log(job).last == "success v1 last 01T00:00:00 next - at 01T00:00:00")
     }
 
-    @Test func datesWithoutOffsetAreReadInTheJobsZone() {
+    @Test(.without("dates-keep-offset", "dates-need-offset")) func datesWithoutOffsetAreReadInTheJobsZone() {
         let job = test.job(["startDate": "2026-06-01T09:00:00", "timezone": "America/New_York"])
         #expect(test.get(job)["startDate"] == "2026-06-01T13:00:00Z")
         let other = test.job(["startDate": "2026-06-01T09:00:00+02:00", "timezone": "America/New_York"])
         #expect(test.get(other)["startDate"] == "2026-06-01T07:00:00Z")
     }
 
-    @Test func anInactiveJobDoesNotRunUntilItIsActive() throws {
+    @Test(.without("idle-jobs-stay-idle")) func anInactiveJobDoesNotRunUntilItIsActive() throws {
         let job = test.job(["spec": "0 * * * *", "status": "inactive"])
         #expect(test.explain(job)["reason"] == "inactive")
         try test.advance(by: "PT2H30M")
@@ -90,7 +93,7 @@ import WireJSON
         #expect(test.log(job).filter { $0.hasPrefix("success") }.count == 1)
     }
 
-    @Test func aChangedSpecCountsFromNow() throws {
+    @Test(.without("first-run-at-start-date", "planned-run-stays")) func aChangedSpecCountsFromNow() throws {
         let job = test.job(["spec": "0 * * * *", "startDate": "2026-01-01T00:30:00Z"])
         _ = test.call("PUT", "/jobs/\(job)", ["spec": "15 * * * *", "modifiedBy": "t"])
         #expect(test.explain(job)["next"] == ["2026-01-01T01:15:00Z", "2026-01-01T02:15:00Z", "2026-01-01T03:15:00Z"])

@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -24,7 +25,7 @@ import WireJSON
         #expect(next == test.control("GET", "schedule").json["runs"]?[0]?["at"])
     }
 
-    @Test func aManualRunWithoutAWebhookReportsWhyItFailed() throws {
+    @Test(.without("deleted-executors-work")) func aManualRunWithoutAWebhookReportsWhyItFailed() throws {
         let test = try TestWorld()
         let executor = test.webhook()
         let job = test.job(["spec": "0 9 * * *", "executorId": .int(executor)])
@@ -47,7 +48,7 @@ import WireJSON
         #expect(refusal.json["hint"]?.stringValue?.contains("PUT /worlds/a/__admin/clock") == true, "\(refusal.text)")
     }
 
-    @Test func webhookRetriesCountAgainstTheQuotaUnderAttemptsArePaid() throws {
+    @Test(.documented) func webhookRetriesCountAgainstTheQuotaUnderAttemptsArePaid() throws {
         let test = try TestWorld { $0.quirks = ["attempts-are-paid": true] }
         let left = { test.call("GET", "/accounts/123/execution-count").data["executionCount"]?.intValue ?? 0 }
         let before = left()

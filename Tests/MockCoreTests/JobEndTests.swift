@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -22,6 +23,7 @@ import WireJSON
     }
 
     @Test(
+        .without("runs-after-end-date"),
         arguments: [
             (subscription, "P30D", "active"), (subscription, "P31D", "inactive"),
             (["spec": nil, "endDate": "2026-01-31T23:59:59Z"], "P1D", "inactive"),
@@ -57,6 +59,7 @@ import WireJSON
     }
 
     @Test(
+        .documented,
         arguments: [
             (["endDate": "2026-12-31T23:59:59Z"], ["runs-after-end-date"]),
             (["endDate": "2026-12-31T09:00:00Z"], []),
@@ -72,7 +75,7 @@ import WireJSON
         #expect(test.differences == expected)
     }
 
-    @Test func anEndBetweenRunsWarnsWithTheUpdate() throws {
+    @Test(.documented) func anEndBetweenRunsWarnsWithTheUpdate() throws {
         let test = try TestWorld.keepingOmittedFields()
         #expect(test.update(test.soundJob(), ["endDate": "2026-12-31T23:59:59Z"]).status == 200)
         #expect(test.differences == ["runs-after-end-date"])
@@ -80,6 +83,7 @@ import WireJSON
 
     /// The job's last run is on 3 January, and the real server would run it again on the 4th. A nil deletes the job.
     @Test(
+        .documented,
         arguments: [
             ("PT1H", [["endDate": "2027-01-05T09:00:00Z"]], nil),
             ("P2DT12H", [["endDate": "2026-01-05T09:00:00Z"]], nil),
@@ -102,7 +106,7 @@ import WireJSON
         #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue == expected)
     }
 
-    @Test(arguments: [("P2DT12H", true), ("P1DT12H", false)])
+    @Test(.documented, arguments: [("P2DT12H", true), ("P1DT12H", false)])
     func aJobThatIsResumedAfterItsEndWarnsUnlessItHasMissedARun(pausedAfter span: String, warns: Bool) throws {
         let test = try TestWorld.keepingOmittedFields()
         let job = test.soundJob(["endDate": "2026-01-03T20:00:00Z"])
@@ -113,7 +117,7 @@ import WireJSON
         #expect(test.differences == [warns ? "runs-after-end-date" : "idle-jobs-stay-idle"])
     }
 
-    @Test func aWarningNamesAJobToWhichItStillApplies() throws {
+    @Test(.documented) func aWarningNamesAJobToWhichItStillApplies() throws {
         let test = try TestWorld()
         for _ in 1...2 { test.soundJob(["endDate": "2026-01-03T20:00:00Z"]) }
         _ = test.world.takeDifferences()
@@ -124,7 +128,7 @@ import WireJSON
         #expect(test.differences == ["runs-after-end-date"])
     }
 
-    @Test func aLateRunThatHasHappenedOutlastsAnotherJobsWarning() throws {
+    @Test(.documented) func aLateRunThatHasHappenedOutlastsAnotherJobsWarning() throws {
         let test = try TestWorld()
         for end in ["2026-02-03T20:00:00Z", "2026-01-03T20:00:00Z"] as [JSON] { test.soundJob(["endDate": end]) }
         try test.advance(by: "P5D")
@@ -132,7 +136,8 @@ import WireJSON
         #expect(test.warning("runs-after-end-date")?["sentence"]?.stringValue?.contains("job 2") == true)
     }
 
-    @Test(arguments: [("0 9 * * *", "UTC"), ("0 0 9 * * *", "Asia/Tokyo")] as [(JSON, JSON)], [false, true])
+    @Test(
+        .documented, arguments: [("0 9 * * *", "UTC"), ("0 0 9 * * *", "Asia/Tokyo")] as [(JSON, JSON)], [false, true])
     func aJobOfABatchHidesNoWarningOfAnother(other: (spec: JSON, zone: JSON), isLast: Bool) throws {
         func job(_ spec: JSON, _ zone: JSON, _ start: JSON, _ end: JSON) -> JSON {
             [
@@ -149,16 +154,13 @@ import WireJSON
         #expect(Set(test.differences).isSuperset(of: ["runs-after-end-date", "first-run-at-start-date"]))
     }
 
-    @Test func aStartAtThePresentInstantWarnsUnderServerToo() throws {
-        let test = try TestWorld {
-            $0.profile = .server
-            $0.quirks = ["task-events-first": false]
-        }
+    @Test func aStartAtThePresentInstantWarns() throws {
+        let test = try TestWorld()
         #expect(test.soundJob(["startDate": "2026-01-01T00:00:00Z", "spec": nil]) == 1)
         #expect(test.differences == ["past-dates-refused"])
     }
 
-    @Test(arguments: [("2026-01-04T14:00:00Z", []), ("2026-01-05T14:00:00Z", ["zulu-dates-are-local"])])
+    @Test(.documented, arguments: [("2026-01-04T14:00:00Z", []), ("2026-01-05T14:00:00Z", ["zulu-dates-are-local"])])
     func aDateFromAResponseIsNoDifference(end: String, expected: [String]) throws {
         let test = try TestWorld()
         var fields: JSONObject = [

@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -10,7 +11,7 @@ import WireJSON
         return try #require(rows.first { $0["id"] == .int(id) })
     }
 
-    @Test func aJobCreatedWithoutAKeyShowsItsScheduleAndLastRun() throws {
+    @Test(.without("first-run-at-once")) func aJobCreatedWithoutAKeyShowsItsScheduleAndLastRun() throws {
         let test = try TestWorld()
         let made = test.control("POST", "jobs", ["spec": "30 9 * * 1-5", "data": "tea", "timezone": "Europe/Berlin"])
         #expect(made.status == 201)
@@ -84,7 +85,8 @@ import WireJSON
         return test.control("GET", "timeline", query: query).json
     }
 
-    @Test func closeRunsWithTheSameOutcomeMergeIntoOneMark() throws {
+    @Test(.without("first-run-at-once", "retries-of-retries")) func closeRunsWithTheSameOutcomeMergeIntoOneMark() throws
+    {
         let test = try TestWorld()
         let job = test.job(["spec": "*/5 8-17 * * *", "executorId": .int(test.webhook()), "retryMax": 1])
         var calls = 0
@@ -105,7 +107,7 @@ import WireJSON
         #expect(timeline(test, "2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z", step: 1000, jobs: "9")["lanes"] == [])
     }
 
-    @Test func denseRunsHaveExactBoundsButNoCount() throws {
+    @Test(.without("first-run-at-once")) func denseRunsHaveExactBoundsButNoCount() throws {
         let test = try TestWorld()
         test.job(["spec": "* * 8-9 * * *"])
         let marks = timeline(test, "2026-01-01T00:00:00Z", "2026-01-03T00:00:00Z", step: 3_600_000)["lanes"]?[0]?[

@@ -37,7 +37,9 @@ import WireJSON
         Dictionary(uniqueKeysWithValues: names.map { ($0, $0) })
     }
 
-    @Test(.needs("python3"), arguments: lists.indices) func everyOrderHasAnIndexOnceItIsAskedFor(_ index: Int) throws {
+    @Test(.documented, .needs("python3"), arguments: lists.indices) func everyOrderHasAnIndexOnceItIsAskedFor(
+        _ index: Int
+    ) throws {
         let (path, table, live, orders) = Self.lists[index]
         let file = try #require(StateTests.database(true))
         let test = try TestWorld(database: file)

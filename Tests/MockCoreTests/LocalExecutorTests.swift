@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -44,14 +45,14 @@ import WireJSON
         #expect(jobs[0]["startDate"] == "2026-01-01T00:00:00Z")
     }
 
-    @Test func withoutALeaseARunIsLoggedAsFailed() throws {
+    @Test(.without("local-jobs-log-first-run")) func withoutALeaseARunIsLoggedAsFailed() throws {
         let job = test.job(["spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z", "executorId": .int(executor)])
         #expect(test.explain(job)["reason"] == "no_lease")
         try test.advance(by: "PT1H")
         #expect(test.log(job) == ["failed v1 last 01T01:00:00 next 01T02:00:00 at 01T01:00:00"])
     }
 
-    @Test func withALeaseTheServerLeavesTheLogToTheExecutor() throws {
+    @Test(.without("local-jobs-log-first-run")) func withALeaseTheServerLeavesTheLogToTheExecutor() throws {
         let job = test.job(["spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z", "executorId": .int(executor)])
         try test.advance(by: "PT58M")
         _ = pull()
@@ -60,7 +61,9 @@ import WireJSON
         #expect(test.log(job).isEmpty)
     }
 
-    @Test func aOneTimeJobLeavesThePullOnceItIsReported() throws {
+    @Test(.without("last-execution-unset", "reported-jobs-stay-active")) func aOneTimeJobLeavesThePullOnceItIsReported()
+        throws
+    {
         let job = test.job(["startDate": "2026-01-01T01:00:00Z", "executorId": .int(executor)])
         try test.advance(by: "PT2H")
         #expect(pull().count == 1)
@@ -82,7 +85,7 @@ import WireJSON
     }
 
     /// The client pulls every minute and reports every five, for two days of virtual time.
-    @Test func aPullAndReportLoopLogsEveryRunAndNoFailure() throws {
+    @Test(.without("last-execution-unset")) func aPullAndReportLoopLogsEveryRunAndNoFailure() throws {
         let job = test.job(["spec": "0 */2 * * *", "startDate": "2026-01-01T02:00:00Z", "executorId": .int(executor)])
         var rows: [JSON] = []
         for minute in 1...(2 * 24 * 60) {

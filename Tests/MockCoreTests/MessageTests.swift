@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -19,6 +20,7 @@ import WireJSON
     }
 
     @Test(
+        .documented,
         arguments: lists + credentials + projects + jobs + executors + local + executions + accounts + prompts + cluster
     )
     func anInvalidRequestGetsItsExactStatusAndMessage(_ row: Row) throws {

@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -9,7 +10,7 @@ import WireJSON
         try TestWorld(
             {
                 $0.profile = .server
-                $0.quirks = ["task-events-first": false]
+                $0.quirks = ["task-events-first": false, "new-jobs-are-unlisted": false]
             }, database: database)
     }
 
@@ -35,7 +36,7 @@ import WireJSON
         test.soundJob(["spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z", "endDate": end, "status": status])
     }
 
-    @Test(arguments: [("P1D", []), ("P2D", ["idle-jobs-stay-idle"])])
+    @Test(.documented, arguments: [("P1D", []), ("P2D", ["idle-jobs-stay-idle"])])
     func extendingAJobWarnsOnlyOnceItHasEnded(after span: String, expected: [String]) throws {
         let test = try TestWorld.keepingOmittedFields()
         let job = dailyJob(test, end: "2026-01-02T09:00:00Z")
@@ -50,7 +51,7 @@ import WireJSON
         #expect(test.control("POST", "clock/advance", ["by": "P3D", "dryRun": true]).json["fired"] == 0)
     }
 
-    @Test func featureThreeWarnsOfAFirstRunThatIsMadeUp() throws {
+    @Test(.documented) func featureThreeWarnsOfAFirstRunThatIsMadeUp() throws {
         let test = try TestWorld()
         _ = dailyJob(test, status: "inactive")
         try test.advance(by: "P2D")
@@ -83,7 +84,7 @@ import WireJSON
         #expect(test.get(1)["startDate"] == "2030-01-01T09:00:00Z")
     }
 
-    @Test func theLastDateOfAllSurvivesAnUpdate() throws {
+    @Test(.without("zulu-dates-are-local")) func theLastDateOfAllSurvivesAnUpdate() throws {
         let test = try TestWorld()
         let job = test.soundJob(["timezone": "Asia/Tokyo", "endDate": "9999-12-31T23:59:59Z"])
         #expect(test.update(job, ["data": "new"]).data["endDate"] == "9999-12-31T23:59:59Z")

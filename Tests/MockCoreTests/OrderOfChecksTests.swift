@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -22,7 +23,7 @@ import WireJSON
         #expect(response.text == "404 page not found\n")
     }
 
-    @Test func aWrongMethodGets405BeforeAuthentication() {
+    @Test(.without("no-allow-header")) func aWrongMethodGets405BeforeAuthentication() {
         let response = test.call("PATCH", "/projects", as: [])
         #expect(response.status == 405)
         #expect(response.headers.contains { $0.name == "Allow" && $0.value == "GET, HEAD, POST" })
@@ -51,7 +52,7 @@ import WireJSON
         #expect(named.data == "invalid x-account-id header")
     }
 
-    @Test func aBodyIsCheckedForPresenceThenSyntaxThenFields() {
+    @Test(.without("project-syntax-is-bad-request")) func aBodyIsCheckedForPresenceThenSyntaxThenFields() {
         #expect(test.call("POST", "/projects").data == "request body required")
         #expect(test.call("POST", "/projects", raw: "{").status == 422)
         #expect(test.call("POST", "/projects", [:]).data == "createdBy is required")

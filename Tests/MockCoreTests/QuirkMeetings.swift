@@ -82,6 +82,7 @@ extension TestWorld {
         switch quirk {
         // Time
         case .cronSecondsFirst: return next(soundJob(["spec": "0 9 * * *"]))
+        case .fiveFieldsRefused: return accepts(["spec": "0 9 * * MON"])
         case .firstRunAtOnce:
             let job = soundJob(["startDate": nil])
             return "\(log(job))"
@@ -253,7 +254,9 @@ extension TestWorld {
         case .snakeCaseSettingsOnly:
             _ = call("PUT", "/ai/settings", ["openaiApiKey": "k"])
             return call("GET", "/ai/settings").data["openai_api_key"]?.text ?? ""
-        case .settingsWithoutModel: return "\(call("GET", "/ai/settings").data["model"] == nil)"
+        case .settingsWithoutModel:
+            _ = call("PUT", "/ai/settings", ["model": "gpt-4o"])
+            return "\(call("GET", "/ai/settings").data["model"] == nil)"
 
         // Stored values
         case .datesKeepOffset: return get(soundJob(["startDate": "2026-01-01T10:00:00+01:00"])).text

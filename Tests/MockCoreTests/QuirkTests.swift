@@ -1,3 +1,4 @@
+import TestTraits
 import Testing
 import WireJSON
 
@@ -7,25 +8,26 @@ import WireJSON
 @Suite struct QuirkTests {
     private func world(_ quirk: Quirk, isOn: Bool) throws -> TestWorld {
         try TestWorld {
-            $0.deliveries = .simulated
+            ($0.profile, $0.apiLevel, $0.deliveries) = (.documented, .v1_0, .simulated)
             if quirk == .systemAccountUnchecked { $0.seed = .empty }
             if isOn { $0.quirks = [quirk.name: true] }
         }
     }
 
     /// Flask quirks are tested with that API, and those that only warn in `IntegrationTests/e2e/differences/test_observed.py`.
-    @Test(arguments: Quirk.allCases.filter { $0.facts.evidence != .flask && !$0.isWarningOnly })
+    @Test(arguments: Quirk.allCases.filter { $0.facts.evidence != .flask && $0.facts.reproduced != .never })
     func aQuirkChangesTheOutcomeWhenOnAndIsReportedWhenOff(_ quirk: Quirk) throws {
         let documented = try world(quirk, isOn: false)
         let real = try world(quirk, isOn: true)
         let (here, there) = (try documented.meet(quirk), try real.meet(quirk))
         #expect(here != there)
-        #expect(documented.differences.contains(quirk.name) == quirk.facts.isReported, "\(documented.differences)")
+        #expect(
+            documented.differences.contains(quirk.warnedAs.name) == quirk.facts.isReported, "\(documented.differences)")
         #expect(!real.differences.contains(quirk.name))
         // Strict mode fails on the same under every profile.
         let reproduced = real.world.shared.differences.takeNews().filter(\.difference.isReproduced).map(
             \.difference.name)
-        if quirk.treatment == .reproduced {
+        if quirk.facts.reproduced == .from(.lenient) {
             #expect(reproduced.contains(quirk.name) == quirk.facts.isReported)
         }
         #expect(documented.world.triggeredQuirks == [])
@@ -46,7 +48,7 @@ import WireJSON
         #expect(test.differences == [])
     }
 
-    @Test func aResponseNamesItsDifferences() throws {
+    @Test(.documented) func aResponseNamesItsDifferences() throws {
         let test = try TestWorld()
         let response = test.call("GET", "/executors/99")
         #expect(response.headers.first { $0.name == "X-Mock-Differs" }?.value == "unknown-executor-is-zero")
@@ -72,12 +74,11 @@ import WireJSON
                 """)
     }
 
-    @Test func aRequestThatBothServersRejectAlikeIsNoDifference() throws {
+    @Test func aRefusedRequestOnlyWarns() throws {
         let test = try TestWorld()
-        let body: JSON = [["projectId": 123, "timezone": "Mars", "spec": "0 9 * * *", "retryMax": 5]]
-        let response = test.call("POST", "/jobs", body)
-        #expect(response.status == 400)
-        #expect(response.differences.isEmpty)
+        #expect(
+            test.call("POST", "/jobs", [["projectId": 123, "timezone": "Mars", "spec": "0 9 * * *"]]).status == 400)
+        #expect(test.verdicts(of: .cronSecondsFirst) == ["warns"])
     }
 }
 
@@ -87,15 +88,15 @@ import WireJSON
         let test = try TestWorld()
         #expect(
             test.control("GET", "settings").text
-                == #"{"apiLevel":"1.0","profile":"documented","quirks":{},"deliveries":"live"}"#)
+                == #"{"apiLevel":"1.0","profile":"lenient","quirks":{},"deliveries":"live","apiLevelIsAssumed":true}"#)
         _ = test.control("PUT", "settings", ["profile": "server", "quirks": ["executor-required": false]])
         #expect(
             test.control("PUT", "settings", ["deliveries": "simulated"]).text
-                == #"{"apiLevel":"1.0","profile":"server","quirks":{"executor-required":false},"deliveries":"simulated"}"#
+                == #"{"apiLevel":"1.0","profile":"server","quirks":{"executor-required":false},"deliveries":"simulated","#
+                + #""apiLevelIsAssumed":true}"#
         )
-        #expect(test.call("GET", "/executors/99").status == 200)
         #expect(test.control("POST", "reset").status == 204)
-        #expect(test.call("GET", "/executors/99").status == 404)
+        #expect(test.control("GET", "settings").json["profile"] == "lenient")
     }
 
     /// Documented: product decisions, section 5 (settings belong to the world).
@@ -103,7 +104,7 @@ import WireJSON
         let path = StateTests.database(true)
         let settings: JSON = ["apiLevel": "1.2", "quirks": ["cron-seconds-first": true]]
         let shown =
-            #"{"apiLevel":"1.2","profile":"documented","quirks":{"cron-seconds-first":true},"deliveries":"live"}"#
+            #"{"apiLevel":"1.2","profile":"lenient","quirks":{"cron-seconds-first":true},"deliveries":"live"}"#
         let state: JSON
         do {
             let test = try TestWorld(database: path)
@@ -142,7 +143,7 @@ import WireJSON
         #expect(test.call("GET", "/projects/123").status == 200)
     }
 
-    @Test func changingAQuirkReplansExistingJobs() throws {
+    @Test(.without("first-run-at-start-date")) func changingAQuirkReplansExistingJobs() throws {
         let test = try TestWorld { $0.deliveries = .simulated }
         let job = test.soundJob(["spec": "0 9 * * *"])
         #expect(test.explain(job, count: 2)["next"] == ["2026-01-01T09:00:00Z", "2026-01-02T09:00:00Z"])
@@ -152,7 +153,7 @@ import WireJSON
 
     @Test(
         arguments: [
-            (["profile": "real"], "profile \"real\" is not one of realistic, documented, server"),
+            (["profile": "real"], "profile \"real\" is not one of documented, lenient, realistic, server, default"),
             (["quirks": ["cron": true]], "unknown quirk \"cron\""),
             (["quirks": ["zero-dates": 1]], "quirks.zero-dates is not true or false"),
             (["level": "1.2"], "unknown member \"level\""),
@@ -169,6 +170,11 @@ import WireJSON
         test.soundJob(["spec": "0 9 * * MON"])
         let response = test.control("PUT", "settings", ["profile": "server"])
         #expect(response.status == 409)
-        #expect(test.control("GET", "settings").json["profile"] == "documented")
+        #expect(test.control("GET", "settings").json["profile"] == "lenient")
     }
+}
+
+extension Quirk {
+    /// Where a spec of five fields is not refused, the warning is about how it is read.
+    var warnedAs: Quirk { self == .fiveFieldsRefused ? .cronSecondsFirst : self }
 }

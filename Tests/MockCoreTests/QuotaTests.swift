@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -25,7 +26,9 @@ import WireJSON
 
     private var remaining: JSON? { test.call("GET", "/accounts/123/execution-count").data["executionCount"] }
 
-    @Test func atZeroTheJobsBecomeInactiveAndFeatureThreeBringsThemBack() throws {
+    @Test(.without("quota-checked-after-attempt")) func atZeroTheJobsBecomeInactiveAndFeatureThreeBringsThemBack()
+        throws
+    {
         let job = test.job(["spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z"])
         let other = test.job(["spec": "30 * * * *", "startDate": "2026-01-02T00:00:00Z"])
         let report = try test.advance(by: "PT6H30M")
@@ -134,7 +137,7 @@ import WireJSON
         #expect(remaining == 0)
     }
 
-    @Test func aFeatureThatWouldOverflowTheQuotaIsRejected() throws {
+    @Test(.without("zero-dates")) func aFeatureThatWouldOverflowTheQuotaIsRejected() throws {
         let test = try TestWorld()
         #expect(test.call("PUT", "/accounts/456/execution-count", ["count": .int(Int64.max - 1000)]).status == 200)
         #expect(test.call("PUT", "/accounts/456/feature", ["featureId": 3]).status == 400)

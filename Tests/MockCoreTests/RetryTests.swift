@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -18,7 +19,7 @@ import WireJSON
         ])
     }
 
-    @Test func aFailureIsRetriedEveryFiveSecondsUnderOneVersion() throws {
+    @Test(.without("retries-of-retries")) func aFailureIsRetriedEveryFiveSecondsUnderOneVersion() throws {
         let job = job(["outcomes": [["result": "failure", "times": 2], ["result": "success"]]], retryMax: 3)
         let report = try test.advance(by: "PT1H1M")
         #expect(
@@ -40,7 +41,7 @@ import WireJSON
         #expect(failures.map { String($0.prefix(9)) } == ["failed v1", "failed v1", "failed v2", "failed v2"])
     }
 
-    @Test func aRunCostsOneExecutionHoweverOftenItIsTried() throws {
+    @Test(.without("attempts-are-paid")) func aRunCostsOneExecutionHoweverOftenItIsTried() throws {
         _ = job(["outcomes": [], "then": "failure"], retryMax: 3)
         try test.advance(by: "PT1H1M")
         #expect(test.call("GET", "/accounts/123/execution-count").data["executionCount"] == 999)

@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -15,7 +16,7 @@ import WireJSON
         return test.call("POST", "/ai/schedule", .object(body), as: caller)
     }
 
-    @Test func theBalanceAndThePromptAreCheckedBeforeTheExecutor() {
+    @Test(.without("failed-schedules-count")) func theBalanceAndThePromptAreCheckedBeforeTheExecutor() {
         #expect(schedule("Run the backup every day at 9am", as: second).status == 402)
         test.call("PUT", "/accounts/456/tokens/add", ["amount": 1])
         #expect(schedule("What is the capital of France?", as: second).status == 422)

@@ -1,4 +1,5 @@
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -30,7 +31,9 @@ import WireJSON
         #expect(response.data == [:])
     }
 
-    @Test(arguments: ["/ai/settings", "/account/ai-settings", "/ai/prompt-requests", "/local-executors/456/jobs"])
+    @Test(
+        .documented,
+        arguments: ["/ai/settings", "/account/ai-settings", "/ai/prompt-requests", "/local-executors/456/jobs"])
     func aMissingAccountHeaderGets500WhereTheHandlerReadsIt(_ path: String) throws {
         let seen = try world().call("GET", path, as: TestWorld.theOperator)
         #expect(seen.status == 500)
@@ -40,7 +43,7 @@ import WireJSON
         #expect(documented.data == "x-account-id header is required")
     }
 
-    @Test func aNewCredentialHasNoApiSecretField() throws {
+    @Test(.documented) func aNewCredentialHasNoApiSecretField() throws {
         let body: JSON = ["createdBy": "t", "scopes": ["read"]]
         #expect(try world().call("POST", "/credentials", body).data["apiSecret"] == nil)
         #expect(try TestWorld().call("POST", "/credentials", body).data["apiSecret"] != nil)

@@ -176,7 +176,7 @@ import WireJSON
         #expect(other.control("GET", "faults").json["faults"]?[0]?["left"] == 2)
     }
 
-    @Test(arguments: ["snapshot", "state"])
+    @Test(.without("first-run-at-once"), arguments: ["snapshot", "state"])
     func aRunSavedInFlightIsDeliveredAfterARestore(_ how: String) throws {
         let test = try TestWorld()
         let job = test.job(["spec": "0 1 * * *", "executorId": .int(test.webhook())])
@@ -231,7 +231,8 @@ import WireJSON
     }
 
     /// The run that used up the quota is in flight at the crash, and must still be delivered.
-    @Test func theLastExecutionOfAnAccountSurvivesACrash() throws {
+    @Test(.without("attempts-keep-their-request", "quota-checked-after-attempt"))
+    func theLastExecutionOfAnAccountSurvivesACrash() throws {
         let path = Self.database(true)
         let first = try TestWorld(database: path)
         var state = try #require(first.control("GET", "state").json.objectValue)

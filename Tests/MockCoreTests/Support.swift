@@ -2,6 +2,7 @@ import CivilTime
 import Foundation
 import MockCore
 import OpenAPIContract
+import TestTraits
 import Testing
 import WireJSON
 
@@ -20,7 +21,8 @@ final class TestWorld {
 
     init(_ change: (inout WorldOptions) -> Void = { _ in }, database: String? = nil) throws {
         var options = WorldOptions()
-        (options.profile, options.apiLevel) = (.documented, .v1_0)
+        if MockChoice.current.isDocumented { (options.profile, options.apiLevel) = (.documented, .v1_0) }
+        for name in MockChoice.current.absentQuirks { options.quirks[name] = false }
         options.clock = .frozen(wall)
         options.strictContract = true
         options.backupDirectory =

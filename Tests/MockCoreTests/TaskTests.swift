@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -19,7 +20,7 @@ import WireJSON
 
     private func state(_ id: String) -> JSON? { test.call("GET", "/async-tasks/\(id)").data["state"] }
 
-    @Test func aTaskEndsAtOnceWithTheJobsAsOutput() throws {
+    @Test(.without("task-events-first")) func aTaskEndsAtOnceWithTheJobsAsOutput() throws {
         let task = test.call("GET", "/async-tasks/\(post())").data
         #expect(task["state"] == 2)
         #expect(task["service"] == "create_job")
@@ -27,7 +28,7 @@ import WireJSON
         #expect(try JSON.parse(task["input"]?.stringValue ?? "")[0]?["spec"] == "0 9 * * *")
     }
 
-    @Test func aDelayedTaskStaysInEachStateForItsDelay() throws {
+    @Test(.without("task-events-first")) func aDelayedTaskStaysInEachStateForItsDelay() throws {
         #expect(test.control("PUT", "tasks", ["mode": "after", "delay": "PT5S"]).status == 200)
         let id = post()
         #expect(state(id) == 0)
@@ -39,7 +40,7 @@ import WireJSON
         #expect(test.call("GET", "/jobs").data["total"] == 1)
     }
 
-    @Test func aManualTaskMovesToTheRequestedStateUntilItEnds() {
+    @Test(.without("task-events-first")) func aManualTaskMovesToTheRequestedStateUntilItEnds() {
         #expect(test.control("PUT", "tasks", ["mode": "manual"]).status == 200)
         let id = post()
         #expect(state(id) == 0)
@@ -51,7 +52,7 @@ import WireJSON
         #expect(test.control("POST", "tasks/none", ["state": 1]).status == 404)
     }
 
-    @Test func aFailedTaskCreatesNothing() {
+    @Test(.without("task-events-first")) func aFailedTaskCreatesNothing() {
         _ = test.control("PUT", "tasks", ["mode": "manual"])
         let id = post()
         #expect(test.control("POST", "tasks/\(id)", ["state": 3, "output": "out of order"]).status == 200)
@@ -61,7 +62,7 @@ import WireJSON
         #expect(test.call("GET", "/jobs").data["total"] == 0)
     }
 
-    @Test func aTaskWithADeletedProjectFailsAndCreatesNoJob() throws {
+    @Test(.without("task-events-first")) func aTaskWithADeletedProjectFailsAndCreatesNoJob() throws {
         let project =
             test.call("POST", "/projects", ["name": "n", "description": "d", "createdBy": "t"]).data["id"] ?? 0
         _ = test.control("PUT", "tasks", ["mode": "manual"])
@@ -86,7 +87,7 @@ import WireJSON
         #expect(test.call("GET", "/async-tasks/\(id)", as: second).status == 404)
     }
 
-    @Test func readingAnUnfinishedTaskWaitsWithATimeout() throws {
+    @Test(.without("task-events-first")) func readingAnUnfinishedTaskWaitsWithATimeout() throws {
         _ = test.control("PUT", "tasks", ["mode": "manual"])
         let id = post()
         let call = HTTPRequest(

@@ -11,7 +11,10 @@ extension TestWorld {
         for member in members { body[member.key] = member.value }
         let accepted = call("POST", "/jobs", [.object(body)])
         #expect(accepted.status == 202)
-        let task = call("GET", "/async-tasks/\(accepted.data.stringValue ?? "")").data
+        var task: JSON = ["output": ""]
+        for _ in 0..<3 where task["output"] == "" {
+            task = call("GET", "/async-tasks/\(accepted.data.stringValue ?? "")").data
+        }
         #expect(task["state"] == 2)
         return (try? JSON.parse(task["output"]?.stringValue ?? ""))?[0]?["id"]?.intValue ?? 0
     }

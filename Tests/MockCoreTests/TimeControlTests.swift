@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -82,7 +83,7 @@ import WireJSON
         #expect(try advance(["by": "PT6H"])["stopped"] == [])
     }
 
-    @Test func theScheduleHasTheRunsOfAllJobsInTheirOrder() throws {
+    @Test(.without("first-run-at-once")) func theScheduleHasTheRunsOfAllJobsInTheirOrder() throws {
         let hourly = test.job(["spec": "0 */12 * * *"])
         let daily = test.job(["spec": "30 9 * * *", "executorId": 456])
         let runs = test.control("GET", "schedule").json["runs"]?.arrayValue ?? []
@@ -94,7 +95,7 @@ import WireJSON
     }
 
     /// The job has no executor, because sending a manual run's webhook needs a server.
-    @Test func aManualRunLeavesTheScheduleUnchanged() throws {
+    @Test(.without("first-run-at-once")) func aManualRunLeavesTheScheduleUnchanged() throws {
         let job = test.job(["spec": "0 9 * * *", "retryMax": 3])
         let plan = test.explain(job)
         let ran = test.control("POST", "jobs/\(job)/run").json

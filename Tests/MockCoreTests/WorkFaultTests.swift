@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -33,7 +34,7 @@ import WireJSON
 
     // MARK: Runs
 
-    @Test func aMissedRunLeavesNoTraceAndTheJobGoesOn() throws {
+    @Test(.without("first-run-at-once")) func aMissedRunLeavesNoTraceAndTheJobGoesOn() throws {
         let job = daily()
         let other = daily()
         on("missed-run", ["times": 1, "where": ["job": .int(job)]])
@@ -42,14 +43,14 @@ import WireJSON
         #expect(test.log(job).filter { $0.hasPrefix("success") }.count == 1)
     }
 
-    @Test func aRepeatedRunCallsTwiceAndIsLoggedOnce() throws {
+    @Test(.without("first-run-at-once")) func aRepeatedRunCallsTwiceAndIsLoggedOnce() throws {
         let job = daily()
         on("duplicate-run", ["times": 1])
         #expect(try sent(by: "P2D") == ["\(job).1 duplicate-run", "\(job).1 duplicate-run", "\(job).1 "])
         #expect(test.log(job).filter { $0.hasPrefix("success") }.count == 2)
     }
 
-    @Test func aLateRunIsDelayedButLogsItsScheduledTime() throws {
+    @Test(.without("first-run-at-once")) func aLateRunIsDelayedButLogsItsScheduledTime() throws {
         let job = daily()
         on("late-run", ["by": "PT2H", "times": 1])
         #expect(try sent(by: "PT10H59M") == [])
@@ -59,7 +60,7 @@ import WireJSON
         #expect(try sent(by: "PT22H") == ["\(job).1 "])
     }
 
-    @Test func aLostResultIsNeitherLoggedNorRetried() throws {
+    @Test(.without("first-run-at-once")) func aLostResultIsNeitherLoggedNorRetried() throws {
         let job = daily(["retryMax": 3])
         on("lost-result", ["times": 1])
         #expect(try sent(by: "P1D", false) == ["\(job).1 lost-result"])
@@ -83,7 +84,7 @@ import WireJSON
 
     // MARK: Tasks
 
-    @Test func aTaskFailsWithTheFaultsOutputAndCreatesNoJob() {
+    @Test(.without("task-events-first")) func aTaskFailsWithTheFaultsOutputAndCreatesNoJob() {
         on("task-fails", ["output": "no tea", "times": 1])
         let body: JSON = [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "executorId": 456]]
         let task = test.call("POST", "/jobs", body).data.stringValue ?? ""
@@ -104,7 +105,7 @@ import WireJSON
     }
 
     /// Read in source: server-behaviour 14, row 40.
-    @Test func aRepeatedTaskMakesItsJobsTwice() {
+    @Test(.without("task-events-first")) func aRepeatedTaskMakesItsJobsTwice() {
         on("task-repeated")
         let body: JSON = [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "executorId": 456]]
         let task = test.call("POST", "/jobs", body).data.stringValue ?? ""
@@ -140,7 +141,7 @@ import WireJSON
     }
 
     /// Read in source: server-behaviour 14, row 47.
-    @Test func whenAModelFailsTheNextOneResponds() {
+    @Test(.without("platform-is-bedrock")) func whenAModelFailsTheNextOneResponds() {
         let models: JSON = [
             ["provider": "platform", "model": "global.anthropic.claude-sonnet-4-5-20250929-v1:0"],
             ["provider": "openai", "model": "gpt-5"],
@@ -159,7 +160,7 @@ import WireJSON
     // MARK: All
 
     /// Each fault is switched on with its defaults, and must apply at least once during a day of varied activity.
-    @Test(arguments: FaultEntry.all.map(\.name))
+    @Test(.without("first-run-at-once"), arguments: FaultEntry.all.map(\.name))
     func everyFaultInTheCatalogueCanApply(_ name: String) throws {
         let job = daily(["spec": "45 23 * * *"])
         on(name)

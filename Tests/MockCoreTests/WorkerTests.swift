@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -111,10 +112,12 @@ import WireJSON
         #expect(test.world.workerNotices.first?.hasSuffix("waited for a report of local executor 458") == true)
     }
 
-    @Test(arguments: [
-        ("DELETE", "/jobs/1", "1/0/0"), ("PUT", "/jobs/1", "1/0/0"), ("DELETE", "/projects/123", "1/0/0"),
-        ("DELETE", "/executors/457", "2/0/2"),
-    ])
+    @Test(
+        .without("deleted-executors-work"),
+        arguments: [
+            ("DELETE", "/jobs/1", "1/0/0"), ("PUT", "/jobs/1", "1/0/0"), ("DELETE", "/projects/123", "1/0/0"),
+            ("DELETE", "/executors/457", "2/0/2"),
+        ])
     func theWaitEndsWhenNoReportCanCome(method: String, path: String, result: String) throws {
         hourly()
         #expect(try begin("2h") == "01:00")
@@ -122,7 +125,9 @@ import WireJSON
         #expect(step() == result)
     }
 
-    @Test(arguments: [["endDate": "2026-01-01T01:30:00Z"], ["spec": ""]] as [JSONObject])
+    @Test(
+        .without("reported-jobs-stay-active"),
+        arguments: [["endDate": "2026-01-01T01:30:00Z"], ["spec": ""]] as [JSONObject])
     func aJobStaysInThePullUntilItsLastRunIsReportedAndItHasEnded(changes: JSONObject) throws {
         hourly(changes)
         #expect(try begin("1h") == "01:00")
@@ -233,6 +238,7 @@ import WireJSON
     }
 
     @Test(
+        .documented,
         arguments: ["lastExecutionTime", "nextExecutionTime"],
         [
             ("", false), ("1767229200", true), ("2026-01-01T00:00:00.123456789Z", false),

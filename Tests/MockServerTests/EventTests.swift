@@ -130,7 +130,7 @@ struct EventTests {
         try await last?.closedByServer()
     }
 
-    @Test func aWebhookCanBeSentAgain() async throws {
+    @Test(.without("first-run-at-once")) func aWebhookCanBeSentAgain() async throws {
         try await withServer { server in
             _ = try await server.send("POST", "/__admin/jobs", body: #"{"spec":"0 9 * * *","data":"tea"}"#)
             _ = try await server.send("POST", "/__admin/jobs/1/run")

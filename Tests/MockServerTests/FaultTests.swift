@@ -79,10 +79,12 @@ struct FaultTests {
     }
 
     /// With a frozen clock none of these faults takes real time.
-    @Test(arguments: [
-        ("webhook-status", "answered 500"), ("webhook-refused", "nothing listens there"),
-        ("webhook-timeout", "no answer in time"),
-    ])
+    @Test(
+        .without("first-run-at-once"),
+        arguments: [
+            ("webhook-status", "answered 500"), ("webhook-refused", "nothing listens there"),
+            ("webhook-timeout", "no answer in time"),
+        ])
     func aFaultFailsAWebhookBeforeItReachesTheReceiver(_ name: String, _ reason: String) async throws {
         try await withServer { server in
             try await on(server, name, #"{"times":1}"#)

@@ -62,7 +62,7 @@ import WireJSON
         return advancing
     }
 
-    @Test func anAdvanceThatWaitsForAHangingReceiverCanBeEnded() async throws {
+    @Test(.without("first-run-at-start-date")) func anAdvanceThatWaitsForAHangingReceiverCanBeEnded() async throws {
         try await withHangingJobs(3, Self.hourly, isFrozen: true) { server in
             #expect(try await server.send("DELETE", "/__admin/clock/advance").status == 409)
             let advancing = try await beginAdvance(server)
@@ -74,7 +74,7 @@ import WireJSON
         }
     }
 
-    @Test func aResetEndsTheAdvance() async throws {
+    @Test(.without("first-run-at-start-date")) func aResetEndsTheAdvance() async throws {
         try await withHangingJobs(3, Self.hourly, isFrozen: true) { server in
             let advancing = try await beginAdvance(server)
             #expect((200..<300).contains(try await server.send("POST", "/__admin/reset").status))
@@ -84,7 +84,7 @@ import WireJSON
         }
     }
 
-    @Test func aWebhookFromBeforeAResetIsNotLogged() async throws {
+    @Test(.without("first-run-at-start-date")) func aWebhookFromBeforeAResetIsNotLogged() async throws {
         try await withHangingJobs(1, Self.hourly, isFrozen: true) { server in
             let advancing = try await beginAdvance(server)
             #expect(try await server.send("POST", "/__admin/reset").status == 204)

@@ -146,7 +146,9 @@ struct RecordTests {
         #expect(!log.lines.joined().contains("s3cret"))
     }
 
-    @Test func theAttemptsOfOneRunAreFoundByItsInstant() async throws {
+    @Test(.without("first-run-at-once", "retries-of-retries")) func theAttemptsOfOneRunAreFoundByItsInstant()
+        async throws
+    {
         let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 503 Busy\r\nContent-Length: 4\r\n\r\nbusy"])
         try await withServer { server in
             let frozen = #"{"mode":"frozen","now":"2026-01-01T00:30:00Z"}"#

@@ -40,7 +40,7 @@ struct SearchTests {
         }
     }
 
-    @Test func deliveriesAreFoundByPathStatusJobAndText() async throws {
+    @Test(.without("first-run-at-once")) func deliveriesAreFoundByPathStatusJobAndText() async throws {
         try await withServer { server in
             let answers = #"{"answers":[{"status":503},{"status":200}]}"#
             _ = try await server.send("PUT", "/__admin/sinks/quickstart", body: answers)
@@ -118,7 +118,7 @@ struct SearchTests {
         #expect(masked.withLock { $0 } == 10)
     }
 
-    @Test func whatTheLogsMaskIsNotFound() async throws {
+    @Test(.without("first-run-at-once")) func whatTheLogsMaskIsNotFound() async throws {
         try await withServer { server in
             _ = try await createJob(server, data: #"{\"password\":\"hunter2\",\"user\":\"ada\"}"#)
             _ = try await server.send("POST", "/__admin/jobs/1/run")

@@ -54,7 +54,7 @@ struct StopTests {
         }
     }
 
-    @Test func aStopEndsALongPollWithAResponse() async throws {
+    @Test(.without("task-events-first")) func aStopEndsALongPollWithAResponse() async throws {
         var answered: RawResponse?
         try await withServer { server in
             let mode = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT20S"}"#)

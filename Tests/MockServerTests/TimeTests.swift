@@ -11,6 +11,7 @@ struct TimeTests {
         let response = try await server.send("POST", "\(world)/api/v1/jobs", body: job)
         try #require(response.status == 202, "\(response.body)")
         let id = try #require(response.json?["data"]?.stringValue)
+        _ = try await server.send("GET", "\(world)/api/v1/async-tasks/\(id)")
         let task = try await server.send("GET", "\(world)/api/v1/async-tasks/\(id)")
         try #require(task.json?["data"]?["state"]?.intValue == 2, "\(task.body)")
     }
@@ -25,7 +26,7 @@ struct TimeTests {
         let answers = #"{"answers":[{"status":200,"delay":"\#(delay)"}]}"#
         _ = try await server.send("PUT", "/worlds/slow/__admin/sinks/quickstart", body: answers)
         let url = "http://127.0.0.1:\(server.port)/worlds/slow/__sink/quickstart"
-        let change = #"{"webhookUrl":"\#(url)","modifiedBy":"t"}"#
+        let change = #"{"type":"webhook_url","webhookUrl":"\#(url)","webhookMethod":"POST","modifiedBy":"t"}"#
         let response = try await server.send("PUT", "/api/v1/executors/456", body: change)
         try #require(response.status == 200, "\(response.body)")
     }
@@ -45,7 +46,7 @@ struct TimeTests {
         }
     }
 
-    @Test func aFrozenClockStandsUntilAdvanced() async throws {
+    @Test(.without("first-run-at-start-date")) func aFrozenClockStandsUntilAdvanced() async throws {
         try await withServer { server in
             try await freeze(server)
             try await createJob(server, #""spec":"0 * * * *","startDate":"2026-01-01T00:30:00Z""#)
@@ -59,7 +60,8 @@ struct TimeTests {
         }
     }
 
-    @Test func anAdvanceWaitsForItsDeliveriesWhileOthersAreAnswered() async throws {
+    @Test(.without("first-run-at-start-date")) func anAdvanceWaitsForItsDeliveriesWhileOthersAreAnswered() async throws
+    {
         try await withServer { server in
             try await freeze(server)
             try await slowDown(server, by: "PT1.5S")
@@ -76,7 +78,7 @@ struct TimeTests {
         }
     }
 
-    @Test func twoAdvancesFollowEachOther() async throws {
+    @Test(.without("first-run-at-start-date")) func twoAdvancesFollowEachOther() async throws {
         try await withServer { server in
             try await freeze(server)
             try await slowDown(server, by: "PT0.1S")
@@ -114,7 +116,7 @@ struct TimeTests {
         }
     }
 
-    @Test func namedWorldsDeliverToTheirOwnSinks() async throws {
+    @Test(.without("first-run-at-start-date")) func namedWorldsDeliverToTheirOwnSinks() async throws {
         try await withServer { server in
             try await freeze(server, world: "/worlds/a")
             try await createJob(server, #""spec":"0 * * * *","startDate":"2026-01-01T00:30:00Z""#, world: "/worlds/a")
@@ -125,7 +127,7 @@ struct TimeTests {
         }
     }
 
-    @Test func manyDeliveriesOfOneInstantAllArrive() async throws {
+    @Test(.without("first-run-at-start-date")) func manyDeliveriesOfOneInstantAllArrive() async throws {
         try await withServer { server in
             try await freeze(server)
             for _ in 1...80 {
@@ -137,7 +139,7 @@ struct TimeTests {
         }
     }
 
-    @Test func aSinkSeesTheWebhooksOfAnInstantInTheirOrder() async throws {
+    @Test(.without("first-run-at-once")) func aSinkSeesTheWebhooksOfAnInstantInTheirOrder() async throws {
         try await withServer { server in
             try await freeze(server)
             for index in 0..<20 {

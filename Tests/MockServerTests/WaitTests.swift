@@ -6,7 +6,7 @@ import WireJSON
 
 @Suite("Calls that wait for an async task", .alone)
 struct WaitTests {
-    @Test func theCallReturnsWhenTheTaskHasEnded() async throws {
+    @Test(.without("task-events-first")) func theCallReturnsWhenTheTaskHasEnded() async throws {
         try await withServer { server in
             _ = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT0.2S"}"#)
             let id = try await server.createJob()
@@ -16,7 +16,7 @@ struct WaitTests {
         }
     }
 
-    @Test func otherRequestsAreServedDuringALongPoll() async throws {
+    @Test(.without("task-events-first")) func otherRequestsAreServedDuringALongPoll() async throws {
         try await withServer { server in
             _ = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT1.5S"}"#)
             let id = try await server.createJob()
@@ -45,7 +45,7 @@ struct WaitTests {
         }
     }
 
-    @Test func aHalfCloseEndsALongPollWithAResponse() async throws {
+    @Test(.without("task-events-first")) func aHalfCloseEndsALongPollWithAResponse() async throws {
         try await withServer { server in
             _ = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT20S"}"#)
             let id = try await server.createJob()

@@ -99,7 +99,7 @@ struct WireTests {
         }
     }
 
-    @Test func aWrongMethodNamesTheRightOnes() async throws {
+    @Test(.without("no-allow-header")) func aWrongMethodNamesTheRightOnes() async throws {
         try await withServer { server in
             let api = try await server.send("DELETE", "/api/v1/healthcheck")
             #expect(api.status == 405)

@@ -46,7 +46,7 @@ struct WorldsTests {
         }
     }
 
-    @Test func deletingAWorldEndsItsAdvanceWith410() async throws {
+    @Test(.without("first-run-at-once")) func deletingAWorldEndsItsAdvanceWith410() async throws {
         let hang: @Sendable (HTTPRequest) async -> HTTPResponse = { _ in
             var response = HTTPResponse(status: 200)
             response.wireFault = .stall
@@ -78,7 +78,7 @@ struct WorldsTests {
     }
 
     /// Two worlds may back up in the same second; neither reaches the files of the other.
-    @Test func worldsKeepTheirBackupsApart() async throws {
+    @Test(.without("any-path-is-restored")) func worldsKeepTheirBackupsApart() async throws {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
             "backups-\(UInt32.random(in: 0 ... .max))")
         try await withServer {
@@ -162,7 +162,7 @@ struct WorldsTests {
         }
     }
 
-    @Test func noWorldHasTheSecretsOfAnother() async throws {
+    @Test(.without("plaintext-secret-only")) func noWorldHasTheSecretsOfAnother() async throws {
         try await withServer { server in
             var secrets: Set<String> = []
             for world in ["", "/worlds/a", "/worlds/b"] {

@@ -51,7 +51,7 @@ import Testing
         ("plans-spec.js:collected", true), ("tests/sample/shop.py:application", false), ("fakes.py:test", true),
     ])
     func aFileIsATestByItsRoleItsRunnerOrAnUnambiguousName(_ frame: String, _ isTest: Bool) {
-        #expect(error("", frame).frames.map(\.isInTestFile) == [isTest])
+        #expect(error("", frame).stack.map(\.isInTestFile) == [isTest])
     }
 
     @Test(arguments: [

@@ -60,12 +60,9 @@ import Testing
         }
     }
 
-    /// Only the pipeline and the problems know the profile's quirks as a set; rules ask for one by name.
+    /// A profile is only a set of quirks, so a rule asks for a quirk by name.
     @Test func rulesAskForAQuirkNotForTheProfile() throws {
-        let homes = [
-            "Scheduler0/Scheduler0.swift", "Options/WorldOptions.swift", "Quirks/Quirk.swift",
-            "Control/SettingsControl.swift",
-        ]
+        let homes = ["Options/WorldOptions.swift", "Quirks/Differences.swift", "World/World+Quirks.swift"]
         for source in try Self.sources(under: "Sources/MockCore") where !homes.contains(where: source.path.hasSuffix) {
             for (index, line) in source.lines.enumerated() where line.contains(".profile") {
                 Issue.record("\(source.path):\(index + 1) asks for the profile: ask for a quirk")

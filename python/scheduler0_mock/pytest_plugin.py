@@ -7,6 +7,7 @@ if hasattr(pytest, "StashKey"):  # Since pytest 7.
 
     pytest_plugins = [
         "scheduler0_mock.plugin.variables",
+        "scheduler0_mock.plugin.header",
         "scheduler0_mock.plugin.run_report",
         "scheduler0_mock.plugin.other_servers",
         "scheduler0_mock.plugin.sync_time",

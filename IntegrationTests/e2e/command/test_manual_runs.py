@@ -59,7 +59,7 @@ def test_a_manual_run_outlasts_a_restart_and_a_state_document(tmp_path):
             assert previous_runs(world) == ["none", "01T00:00:00 success"]
 
 
-@pytest.mark.parametrize("profile", ["documented", "realistic"])
+@pytest.mark.parametrize("profile", ["documented", "lenient"])
 @pytest.mark.parametrize("steps", [
     "run run advance", "advance run advance", "advance run run advance advance", "run run run second run advance run",
 ])

@@ -106,7 +106,7 @@ def test_dates_are_decoded_strictly(real, documented, date, ending):
     for field in ("startDate", "endDate", "dateCreated"):
         expected = 422, f'parsing time "{date}"{ending}'
         assert real.create(**{field: date}) == real.send("PUT", "jobs/1", {field: date}) == expected
-        assert (documented.create(**{field: date})[0] == 422) == (documented.differs == "")
+        assert documented.create(**{field: date})[0] == 422 or documented.differs
 
 
 def test_fields_of_the_wrong_type_get_gos_messages(real, documented):

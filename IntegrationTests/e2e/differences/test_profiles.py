@@ -20,10 +20,7 @@ from support.raw_world import RawWorld
 from scheduler0_mock import Server
 
 PAGE = (ROOT / "docs/differences.md").read_text(encoding="utf-8")
-SILENT_SECTION = PAGE.split("## Quirks that never warn")[1].split("\n## ")[0]
-NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`", SILENT_SECTION, re.MULTILINE)) | {
-    "outcomes-have-no-identity", "double-body", "followers-answer-twice", "restore-keeps-clock",
-}
+NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`.* \| silent \|", PAGE, re.MULTILINE)) - {"empty-page-is-null"}
 AUTHOR = {"createdBy": "t", "modifiedBy": "t"}
 HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/hook", "webhookMethod": "POST", **AUTHOR}
 # The seed's executor is 456; `run` adds a webhook executor (457) and a local one (458).
@@ -133,7 +130,7 @@ def run(server, steps, settings):
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("PROFILE_SCENARIOS", "70"))))
-@pytest.mark.parametrize("profile", ["realistic", "documented"])
+@pytest.mark.parametrize("profile", ["lenient", "documented"])
 @pytest.mark.scheduler0_mock(strict=False)
 def test_every_difference_is_reported(server, profile, seed):
     steps = scenario(random.Random(seed))

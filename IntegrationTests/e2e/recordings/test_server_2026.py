@@ -69,7 +69,7 @@ WARNINGS = {
     "update-dates": ["planned-run-stays", "runs-after-end-date"],
     "update-during-retries": ["attempts-keep-their-request", "executor-update-answers-first", "retries-of-retries"],
     "updates": ["executor-update-answers-first"],
-    "warning-deleted-executor": ["deleted-executors-work"],
+    "warning-deleted-executor": ["deleted-executors-work", "unknown-executor-is-zero"],
     "warning-past-date": ["zulu-dates-are-local"],
     "zone": ["first-run-at-start-date"],
     "zone-and-update": ["runs-after-end-date"],
@@ -180,7 +180,7 @@ def test_the_documented_profile_warns_of_what_the_recording_shows(play, name):
         assert last_plan > end or end > timeline["seconds"]
 
 
-@pytest.mark.parametrize("profile", ["realistic", "documented", "server"])
+@pytest.mark.parametrize("profile", ["lenient", "documented", "server"])
 def test_what_crashed_the_real_server_is_reported_and_nothing_else(profile):
     reported = {}
     with Server(api_level="1.2", clock="real", profile=profile) as server:
@@ -194,7 +194,7 @@ def test_what_crashed_the_real_server_is_reported_and_nothing_else(profile):
     assert crashed == {*UNPREDICTABLE, *sum(CRASHES.values(), [])} - {"spec-without-next-run"}
 
 
-@pytest.mark.parametrize("profile", ["realistic", "documented"])
+@pytest.mark.parametrize("profile", ["lenient", "documented"])
 def test_a_profile_predicts_no_other_status_than_the_recorded_one(profile):
     """A warning that names a status is right, and the mock's own status is the recorded one if there is no warning."""
     with Server(api_level="1.2", clock="real", profile=profile, empty=True) as server:

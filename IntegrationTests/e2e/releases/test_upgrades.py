@@ -63,8 +63,16 @@ def sql(path, script=""):
         return list(database.iterdump())
 
 
+def saved_state(file):
+    """A state names its profile only if someone has chosen it."""
+    state = json.loads(file.read_text())
+    if state.get("settings", {}).get("profile") == "realistic":
+        del state["settings"]["profile"]
+    return state
+
+
 def assert_whole(server, release, ignored=()):
-    before, after = json.loads((release / "state.json").read_text()), server.world().state()
+    before, after = saved_state(release / "state.json"), server.world().state()
     before.pop("cluster", None)
     for task in before["asyncTasks"]:
         due = {key: task.pop(key, None) for key in ("dueAt", "sequence")}
@@ -204,7 +212,7 @@ def test_a_released_baseline_still_accepts_its_findings(cli):
 
 @each_file("seed.yaml", "seed-yaml-state.json")
 def test_a_released_yaml_seed_gives_the_same_state(file):
-    before = json.loads(file.with_name("seed-yaml-state.json").read_text())
+    before = saved_state(file.with_name("seed-yaml-state.json"))
     with serve_as(file.parent, seed_file=file) as server:
         assert known_fields(server.world().state(), before) == before
 

@@ -84,7 +84,7 @@ def play(world, seed, receiver, extra_steps=()):
     return logs
 
 
-@pytest.mark.parametrize("profile", ["realistic", "documented", "server"])
+@pytest.mark.parametrize("profile", ["lenient", "documented", "server"])
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_a_random_scenario_repeats_and_replays(seed, profile, receiver, cli, tmp_path):
@@ -127,7 +127,7 @@ def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
         call("GET", "snapshots"),
         save,
     ]
-    profile = ["realistic", "server"][seed % 2]
+    profile = ["lenient", "server"][seed % 2]
     for start in range(2):
         with Server(now="2026-01-01", profile=profile, database=tmp_path / "dev.db") as server:
             world = server.world()

@@ -164,7 +164,7 @@ def test_a_reproduced_quirk_is_explained_once_in_the_log_and_named_in_the_report
         assert server.world().call("GET", "requests/1")["quirks"][0]["name"] == "unknown-executor-is-zero"
 
 
-@pytest.mark.parametrize("profile", ["realistic", pytest.param("server", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("profile", ["lenient", pytest.param("server", marks=pytest.mark.slow)])
 def test_the_contract_suite_expects_the_quirks_of_the_mock(cli, program, profile):
     result = cli("exec", "--profile", profile, "--", program, "contract", "--except", "runs,wire-limits,quotas")
     assert result.returncode == 0, result.stdout + result.stderr

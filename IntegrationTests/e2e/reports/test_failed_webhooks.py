@@ -18,7 +18,7 @@ UNSERVED = {
 
 @pytest.fixture(scope="module")
 def server():
-    with Server(profile="realistic") as started:
+    with Server(profile="lenient") as started:
         yield started
 
 

@@ -1,4 +1,4 @@
-"""A test gets production's result. `LikeProductionTests` has the rules, and this file the ways to them."""
+"""A test gets production's result. `RealisticProfileTests` has the rules, and this file the ways to them."""
 
 import sys
 from datetime import datetime, timedelta, timezone
@@ -137,7 +137,7 @@ def test_it(scheduler0_mock, runs):
 
 @pytest.fixture
 def world(scheduler0_mock):
-    scheduler0_mock.settings(profile="realistic")
+    scheduler0_mock.settings(profile="default")
     return scheduler0_mock
 
 
@@ -187,3 +187,23 @@ def test_a_report_advises_the_worlds_time_only_after_a_date_near_the_real_time(w
     RawWorld(world.url).job("0 0 9 * * *", startDate=(now + timedelta(days=days)).isoformat())
     lines = report(world, f"?applicationTime={now:%FT%TZ}&clockAdvice=sync_time")
     assert ("sync_time" in str(lines)) == is_advised
+
+
+@pytest.mark.parametrize("prefix, options, profile", [
+    ([], [], "realistic"),
+    ([], ["--scheduler0-mock-profile=lenient"], "lenient"),
+    (["scheduler0-mock", "exec", "--api-level=1.0", "--"], [], "lenient"),
+    (["scheduler0-mock", "exec", "--profile=server", "--"], [], "server"),
+])
+def test_the_header_names_the_profile_in_effect(pytester, prefix, options, profile):
+    pytester.makepyfile(f"def test_it(scheduler0_mock): assert scheduler0_mock.client().list_jobs() and "
+                        f"scheduler0_mock.settings()['profile'] == {profile!r}")
+    result = pytester.run(*prefix, sys.executable, "-m", "pytest", *options)
+    assert result.ret == 0 and f"scheduler0-mock: profile {profile}" in result.outlines
+
+
+def test_serve_names_its_profile_and_gives_a_test_a_tests_default():
+    with Server(log_level="notice") as server:
+        world = server.world("test")
+        world.call("PUT", "test", {"options": {}})
+        assert "profile lenient" in server.log and world.settings()["profile"] == "realistic"

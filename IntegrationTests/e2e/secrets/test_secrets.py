@@ -123,7 +123,7 @@ def test_no_output_has_a_planted_secret(seed, receiver, cli, tmp_path):
     }
     (tmp_path / "seed.json").write_text(json.dumps(document))
     options = {"seed_file": tmp_path / "seed.json", "password": password, "admin_token": token, "log_level": "debug"}
-    with Server(now="2026-01-01", profile=["realistic", "server", "documented"][seed], **options) as server:
+    with Server(now="2026-01-01", profile=["lenient", "server", "documented"][seed], **options) as server:
         world = server.world()
         world.call("PUT", "report")
         plant(world, planter, receiver, {**LOGIN, "X-API-Key": key, "X-Secret-Key": secret})

@@ -57,7 +57,7 @@ def start(tmp_path):
 def test_the_table_has_every_setting():
     control = json.loads((ROOT / "Sources/MockCore/Control/control.json").read_text())
     settings = control["components"]["schemas"]["Settings"]["properties"]
-    assert {*TABLE, "apiLevelIsAssumed", "likeProduction"} == settings.keys()
+    assert {*TABLE, "apiLevelIsAssumed", "forTests"} == settings.keys()
 
 
 @pytest.mark.parametrize("source", ["ini file", "option", "variable"])
@@ -78,7 +78,7 @@ def test_from_the_first_import(pytester, monkeypatch, source):
     pytester.makepyfile(f"""
         from conftest import SETTINGS, STATUS
         def test_it(scheduler0_mock):
-            assert SETTINGS == scheduler0_mock.settings() == { {**CHOSEN, "likeProduction": True} }
+            assert SETTINGS == scheduler0_mock.settings() == { {**CHOSEN, "forTests": True} }
             assert STATUS == 401
     """)
     result = pytester.runpytest_subprocess(*arguments)

@@ -47,7 +47,7 @@ def test_a_saved_state_has_the_settings_of_the_command_line(scheduler0_mock):
         state, settings = server.world().state(), server.world().settings()
     scheduler0_mock.settings(quirks={"zero-dates": False})
     scheduler0_mock.load(state)
-    assert scheduler0_mock.settings() == {**settings, "likeProduction": True}
+    assert scheduler0_mock.settings() == {**settings, "forTests": True}
 
 
 @pytest.mark.scheduler0_mock(
@@ -55,7 +55,7 @@ def test_a_saved_state_has_the_settings_of_the_command_line(scheduler0_mock):
 def test_a_markers_seed_keeps_its_settings_and_gives_the_login(scheduler0_mock):
     for _ in range(2):
         settings = scheduler0_mock.settings()
-        assert settings.pop("likeProduction")
+        assert settings.pop("forTests")
         assert settings == {"profile": "server", "apiLevel": "1.2", "deliveries": "simulated", "quirks": {}}
         assert scheduler0_mock.environment["SCHEDULER0_API_KEY"] == "first"
         assert scheduler0_mock.client().list_credentials()["data"]["total"] == 2

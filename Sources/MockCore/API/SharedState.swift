@@ -2,9 +2,8 @@ import CivilTime
 
 /// The state that all mocked APIs of one world share. The world owns it.
 final class SharedState {
-    /// The quirks that are on.
-    var quirks: Set<Quirk>
-    let differences = Differences()
+    let differences: Differences
+    var quirks: Set<Quirk> { differences.quirks }
     let identifiers: Identifiers
     /// Hints for the server's log, which prints each of them once.
     var hints: [String] = []
@@ -17,7 +16,7 @@ final class SharedState {
     var muted = MutedJobs()
 
     init(_ options: WorldOptions) {
-        quirks = options.chosenQuirks
+        differences = Differences(options)
         identifiers = Identifiers(seed: options.randomSeed)
     }
 }

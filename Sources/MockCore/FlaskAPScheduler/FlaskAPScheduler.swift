@@ -62,7 +62,7 @@ final class FlaskAPScheduler {
     /// Whether due jobs call their functions.
     var callsFunctions: Bool {
         !hasStopped
-            || !differences.isOnElseReport(.schedulerNeverRecovers, of: quirks, when: .always) {
+            || !differences.meets(.schedulerNeverRecovers) {
                 "the real scheduler calls no functions after it has been shut down"
             }
     }

@@ -62,7 +62,7 @@ struct FlaskJobChanges {
     }
 
     private func isRefused(_ rest: JSONObject, _ kind: TriggerParameters.Kind) -> Bool {
-        request.api.differences.isOnElseReport(.patchNeedsTrigger, of: request.api.quirks, when: .status(500)) {
+        request.api.differences.meets(.patchNeedsTrigger) {
             let names = rest.keys.filter(kind.parameters.contains).joined(separator: ", ")
             return "the real server returns 500: \(names) can be changed only together with `trigger`"
         }

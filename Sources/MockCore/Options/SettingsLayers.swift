@@ -37,10 +37,10 @@ package struct SettingsLayers: Sendable {
             return stored
         }
         // A saved state has complete settings, so it inherits none. Quirks that were switched since it was saved are
-        // thereby reset. A state from `serve` does not have `likeProduction`, and must not take it from a test.
-        let isComplete = ["apiLevel", "profile", "quirks", "deliveries"].allSatisfy { seed[$0] != nil }
+        // thereby reset. A test's world remains one.
+        let isComplete = ["apiLevel", "quirks", "deliveries"].allSatisfy { seed[$0] != nil }
         var stored = isComplete ? StoredSettings() : inherited
-        let kept: JSON = ["likeProduction": inherited.applied["likeProduction"] ?? .null]
+        let kept: JSON = ["forTests": inherited.applied["forTests"] ?? .null]
         stored.change(Self.resolve([kept, seed, overrides]))
         return stored
     }
@@ -62,7 +62,7 @@ extension WorldOptions {
 
     /// Validates and applies settings from the profile file or the command line. A later call takes precedence.
     package mutating func choose(_ settings: JSON) throws(ControlError) {
-        let values = try ControlDocument.builtIn.read(settings, as: "Settings")
+        let values = try ControlDocument.builtIn.read(SettingsUpgrade.ofFile(settings), as: "Settings")
         self = try changed(by: values)
         layers.commandLine = SettingsLayers.resolve([layers.commandLine, values.json])
     }

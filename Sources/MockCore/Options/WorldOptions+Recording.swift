@@ -2,7 +2,7 @@ package import WireJSON
 
 extension WorldOptions {
     /// The settings as `PUT /__admin/settings` takes them.
-    package var recordedSettings: JSON { settingsJSON }
+    package var recordedSettings: JSON { SettingsLayers.resolve([savedSettings, ["forTests": .bool(isForTests)]]) }
 
     /// - Parameter chosen: The settings that take precedence over the seed's.
     package init(recordedSettings json: JSON, chosen: JSON) throws(ControlError) {

@@ -39,14 +39,14 @@ public struct WorldOptions: Sendable {
     }
 
     public var apiLevel = APILevel.v1_0 { didSet { assumesLevel = false } }
-    /// Whether nobody has chosen the level. It then decides only the form of responses, and all else has level 1.2,
-    /// except that a credential needs no scopes.
+    /// Whether nobody has chosen the level. The routes under `/ai`, which only clients of level 1.2 call, then have 1.2.
     package var assumesLevel = true
-    public var profile = Profile.realistic
+    /// If this is nil, the default applies: see `profile`.
+    package var chosenProfile: Profile?
     /// Quirks that are switched on or off by name, overriding the profile.
     public var quirks: [String: Bool] = [:]
-    /// Whether the world gives a test production's refusals and races. The test packages and `exec` choose it.
-    package var likeProduction: Bool?
+    /// Whether the world gets the default profile of a test.
+    package var isForTests = false
     public var operatorUsername = "username"
     public var operatorPassword = "password"
     public var seed = Seed.quickstart
@@ -97,9 +97,6 @@ public struct WorldOptions: Sendable {
 }
 
 extension WorldOptions {
-    /// Whether an assumed level 1.0 counts as 1.2 under `/ai`, which only clients of that level call.
-    var assumesNewAI: Bool { profile != .documented }
-
     /// The settings in effect, wherever they came from.
     var settingsJSON: JSON {
         let quirks = self.quirks.sorted { $0.key < $1.key }.map { (key: $0.key, value: JSON.bool($0.value)) }
@@ -107,14 +104,22 @@ extension WorldOptions {
             "apiLevel": .string(apiLevel.rawValue), "profile": .string(profile.rawValue),
             "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
         ]
-        if assumesLevel, assumesNewAI || apiLevel == .v1_2 { settings["apiLevelIsAssumed"] = true }
-        if let likeProduction { settings["likeProduction"] = .bool(likeProduction) }
+        if assumesLevel { settings["apiLevelIsAssumed"] = true }
+        if isForTests { settings["forTests"] = true }
         if let executionQuota { settings["executionQuota"] = executionQuota.json }
         if let webhookTimeout { settings["webhookTimeout"] = .string(webhookTimeout.text) }
         if let leaseTTLSetting { settings["leaseTtl"] = .string(leaseTTLSetting.iso8601) }
         if flaskTimezone != .utc { settings["flaskTimezone"] = .string(flaskTimezone.identifier) }
         if !flaskAuth.isEmpty { settings["flaskAuth"] = .string(flaskAuth) }
         for (name, value) in flask.json { settings[name] = value }
+        return .object(settings)
+    }
+
+    /// The settings of a saved state, which gets the default profile of the world that loads it.
+    var savedSettings: JSON {
+        var settings = settingsJSON.objectValue ?? [:]
+        settings["profile"] = chosenProfile.map { .string($0.rawValue) }
+        settings["forTests"] = .none
         return .object(settings)
     }
 
@@ -127,8 +132,8 @@ extension WorldOptions {
             options.apiLevel = level
             options.assumesLevel = settings.json["apiLevelIsAssumed"] == true
         }
-        options.profile = settings.text("profile").flatMap(Profile.init(rawValue:)) ?? profile
-        options.likeProduction = settings.json["likeProduction"]?.boolValue ?? likeProduction
+        if let name = settings.text("profile") { options.chosenProfile = Profile(rawValue: name) }
+        options.isForTests = settings.json["forTests"]?.boolValue ?? isForTests
         options.deliveries = settings.text("deliveries").flatMap(Deliveries.init(rawValue:)) ?? deliveries
         options.executionQuota = settings.json["executionQuota"].flatMap(ExecutionQuota.init) ?? executionQuota
         if let text = settings.text("webhookTimeout") {
@@ -168,16 +173,6 @@ extension WorldOptions {
         }
         return options
     }
-}
-
-/// Selects which behaviour the mock follows where the API documentation and the real server disagree.
-public enum Profile: String, CaseIterable, Sendable {
-    /// The mock does what the real server was seen to do, wherever the source documents are silent.
-    case realistic
-    /// The mock follows the README of the Python SDK 1.0.0.
-    case documented
-    /// The mock follows the real server, with all quirks on.
-    case server
 }
 
 // swift-format-ignore: AlwaysUseLowerCamelCase

@@ -1,27 +1,8 @@
+import MockEngine
 import WireJSON
 
-/// Collects and counts a world's differences. A rule notes a possible one, and this class decides whether to report it.
+/// Holds the quirks that are on in a world, and counts those that its rules have met.
 package final class Differences {
-    /// Decides from the mock's final status whether a noted difference is reported.
-    enum Condition: Hashable {
-        /// The real server returns this status, so the difference is reported if the mock returns another.
-        case status(Int)
-        /// The real server handles an accepted request differently, so it is reported if the mock accepts it.
-        case taken
-        /// The difference is reported whatever the status, for example because it is a side effect.
-        case always
-
-        var isStatus: Bool { if case .status = self { true } else { false } }
-
-        func holds(_ status: Int, isReproduced: Bool = false) -> Bool {
-            switch self {
-            case .status(let other): isReproduced ? (status < 400) == (other < 400) : status != other
-            case .taken: status < 400
-            case .always: true
-            }
-        }
-    }
-
     /// The first difference with a name and an advice, and the number of times that they were reported.
     package struct Entry: Sendable {
         package fileprivate(set) var difference: Difference
@@ -30,60 +11,99 @@ package final class Differences {
         var request: Int64?
     }
 
+    private struct Occasion: Hashable {
+        let quirk: Quirk
+        let isOn: Bool
+        let isOfSeed: Bool
+    }
+
     /// The differences between the mock and the real server, so without those that the mock has reproduced.
     package var entries: [Entry] { counted.filter { $0.count > 0 && !$0.difference.isReproduced } }
     /// All entries, including those whose count was withdrawn to zero.
     private var counted: [Entry] = [] { didSet { hasNews = true } }
-    private var indexOutsideRequests: [Difference.Standing: [String: Int]] = [:]
+    private var indexOutsideRequests: [Occasion: Int] = [:]
     private var hasNews = false
     /// `counted` at the last call of `takeNews`.
     private var known: [Entry] = []
-    /// The possible differences of the current request, or nil between requests.
-    private var pending: [(difference: Difference, condition: Condition)]?
+    /// The differences of the current request, or nil between requests.
+    private var pending: [Difference]?
 
-    /// The start of the JSON pointers that `hasNoted` considers.
-    private var scope = ""
-
-    /// The quirks that were switched on or off by name. A quirk that is switched off is taken to be absent from the
-    /// user's server, so it is not reported as a difference.
-    var switches: [String: Bool] = [:]
+    /// The quirks that are on.
+    var quirks: Set<Quirk> = []
+    private var profile = Profile.lenient
+    private var switches: [String: Bool] = [:]
 
     /// The quirks that are on and have changed a response or a run, in the order in which they were first triggered.
     var triggeredQuirks: [Quirk] = []
-    var quirksOfRequest: [Quirk] = []
-    /// See ``WorldOptions/isAtFirstLevel``.
-    var isAtFirstLevel = false
-    /// See ``excusing(as:_:)``.
-    var mildest: Difference.Standing?
+    private var quirksOfRequest: [Quirk] = []
+    private var isLoadingSeed = false
 
-    init() {}
+    init(_ options: WorldOptions) { use(options) }
+
+    func use(_ options: WorldOptions) {
+        (quirks, profile, switches) = (options.chosenQuirks, options.profile, options.quirks)
+        indexOutsideRequests = [:]
+    }
+
+    /// Whether the user's server is taken to have the quirk, which is so unless it was switched off by name.
+    func expects(_ quirk: Quirk) -> Bool { switches[quirk.name] != false }
 
     // MARK: Recording
 
-    /// Notes a difference.
-    /// Outside a request only the first of each name is built, because a million runs may repeat it. It has the
-    /// quirk's usual advice there.
-    func note(
-        _ name: String, _ condition: Condition, _ standing: Difference.Standing = .usual, _ make: () -> Difference
-    ) {
-        guard switches[name] != false else { return }
-        func difference() -> Difference {
-            var made = make()
-            made.standing = standing
-            return made
-        }
-        if pending != nil {
-            pending?.append((difference(), condition))
-        } else if let index = indexOutsideRequests[standing, default: [:]][name] {
-            if counted[index].count == 0 { counted[index] = Entry(difference: difference(), count: 0, request: nil) }
+    /// Returns whether the quirk is on, and if so notes that it was triggered.
+    @discardableResult
+    func meets(_ quirk: Quirk) -> Bool {
+        guard quirks.contains(quirk) else { return false }
+        if isLoadingSeed { return true }
+        if !triggeredQuirks.contains(quirk) { triggeredQuirks.append(quirk) }
+        if !quirksOfRequest.contains(quirk) { quirksOfRequest.append(quirk) }
+        return true
+    }
+
+    /// Also notes a difference, with the verdict of the quirk's row. Outside a request only the first is built, because
+    /// a million runs may repeat it.
+    func meets(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: () -> String) -> Bool {
+        let isOn = meets(quirk)
+        guard quirk.facts.isReported, expects(quirk), !(isOn && isLoadingSeed) else { return isOn }
+        let occasion = Occasion(quirk: quirk, isOn: isOn, isOfSeed: isLoadingSeed)
+        if pending == nil, let index = indexOutsideRequests[occasion], counted[index].count > 0 {
             counted[index].count += 1
-        } else {
-            let first = difference()
-            add([Entry(difference: first, count: 1, request: nil)])
-            indexOutsideRequests[standing, default: [:]][name] = counted.firstIndex {
-                $0.difference.isCounted(with: first)
+            return isOn
+        }
+        var difference = Difference(
+            name: quirk.name, pointer: pointer, sentence: realBehaviour(), instead: quirk.facts.instead,
+            verdict: quirk.facts.verdict, isReproduced: isOn, isOfSeed: isLoadingSeed)
+        if case .fails(let first) = difference.verdict, profile < first { difference.verdict = .warns }
+        note(difference)
+        if pending == nil {
+            indexOutsideRequests[occasion] = counted.firstIndex { $0.difference.isCounted(with: difference) }
+        }
+        return isOn
+    }
+
+    func note(_ difference: Difference) {
+        if pending == nil { add([Entry(difference: difference, count: 1, request: nil)]) }
+        pending?.append(difference)
+    }
+
+    /// Runs `body`, and then changes each difference that it has noted for the current request.
+    func amending<Value>(_ change: (inout Difference) -> Void, _ body: () throws -> Value) rethrows -> Value {
+        let start = pending?.count ?? 0
+        defer {
+            if var noted = pending.take() {
+                for index in start..<noted.count { change(&noted[index]) }
+                pending = noted
             }
         }
+        return try body()
+    }
+
+    /// Runs `body`, in which a quirk that is on is not noted, and any other only warns.
+    func loadingSeed(_ body: () throws -> Void) rethrows {
+        let before = isLoadingSeed
+        isLoadingSeed = true
+        defer { isLoadingSeed = before }
+        try body()
     }
 
     /// Lowers a difference's count, because the client has since followed the advice.
@@ -102,57 +122,31 @@ package final class Differences {
         counted[index].difference.sentence = sentence
     }
 
-    /// Runs `body`, and replaces the advice of every difference that it notes with `instead`.
-    func advising<Value>(_ instead: String, _ body: () throws -> Value) rethrows -> Value {
-        let start = pending?.count ?? 0
-        defer {
-            for index in (pending ?? []).indices.dropFirst(start) { pending?[index].difference.instead = instead }
-        }
-        return try body()
-    }
-
-    func predictsStatus(otherThan status: Int) -> Bool {
-        pending?.contains { !$0.difference.isReproduced && $0.condition.isStatus && $0.condition.holds(status) }
-            ?? false
-    }
-
-    func dropPredictedStatuses(where isFalse: (Int) -> Bool) {
-        pending?.removeAll {
-            if case .status(let status) = $0.condition, !$0.difference.isReproduced { isFalse(status) } else { false }
-        }
-    }
-
-    /// Whether the current request may differ because of this quirk.
-    func hasNoted(_ quirk: Quirk) -> Bool {
-        (pending ?? []).lazy.map(\.difference).contains { [scope] in
-            $0.name == quirk.name && !$0.isReproduced && $0.pointer.hasPrefix(scope)
-        }
-    }
-
-    /// Runs `body` for one job of a batch, whose JSON pointers begin with `prefix`. `hasNoted` ignores the others.
-    func concerning<Value>(_ prefix: String, _ body: () throws -> Value) rethrows -> Value {
-        scope = prefix
-        defer { scope = "" }
-        return try body()
-    }
-
     func beginRequest() { (pending, quirksOfRequest) = ([], []) }
 
     func forgetRequest() { pending = nil }
 
-    /// Counts the request's differences whose condition holds for `status`. It returns those that were not reproduced,
-    /// each name once.
-    func endRequest(status: Int, isCounted: Bool = true) -> [Difference] {
-        guard let noted = pending else { return [] }
-        pending = nil
+    /// Ends the request, counts its differences, and names them and its reproduced quirks in the response.
+    func mark(_ response: HTTPResponse, to request: HTTPRequest) -> HTTPResponse {
         var reported: [Difference] = []
-        for (difference, condition) in noted where condition.holds(status, isReproduced: difference.isReproduced) {
-            if reported.contains(where: { $0.isCounted(with: difference) }) { continue }
-            reported.append(difference)
+        for var difference in pending ?? [] {
+            // A request that is refused has done no harm.
+            if response.status >= 400, difference.failsTest { difference.verdict = .warns }
+            if !reported.contains(where: difference.isCounted) { reported.append(difference) }
         }
-        if isCounted { add(reported.map { Entry(difference: $0, count: 1, request: nil) }) }
+        pending = nil
+        if !request.isFromContractSuite { add(reported.map { Entry(difference: $0, count: 1, request: nil) }) }
+        var response = response
         var names: Set<String> = []
-        return reported.filter { !$0.isReproduced && names.insert($0.name).inserted }
+        response.differences = reported.filter { !$0.isReproduced && names.insert($0.name).inserted }
+        response.notes.quirks = quirksOfRequest
+        if !response.differences.isEmpty {
+            response.headers.append(("X-Mock-Differs", response.differences.map(\.name).joined(separator: ", ")))
+        }
+        if !quirksOfRequest.isEmpty {
+            response.headers.append(("X-Mock-Quirks", quirksOfRequest.map(\.name).joined(separator: ", ")))
+        }
+        return response
     }
 
     func add(_ others: [Entry]) {

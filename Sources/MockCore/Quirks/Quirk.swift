@@ -150,27 +150,11 @@ package enum Quirk: Int, CaseIterable, Sendable {
     case updateReplacesJob
     // Lists, continued
     case zeroLimitRefused
+    // Cron, continued
+    case fiveFieldsRefused
 
-    /// Whether the mock never reproduces the quirk, and so reports it under every profile.
-    package var isWarningOnly: Bool {
-        [
-            .endlessCronSearch, .unusualClockChanges, .finishedJobsCrashServer, .reportsCrashServer,
-            .runningJobsAreRequeued,
-        ].contains(self)
-    }
-
-    /// Whether the running server did not have the quirk. No profile has it, but it can be switched on by name.
-    package var isRefuted: Bool { facts.evidence == .refuted }
-
-    /// Whether the sweep's variant `real-server` switches the quirk on. The others would fail tests of correct code,
-    /// which may rely on how the default profile ends a one-time job, sets the clock back or shows a backup's task.
-    package var isSwept: Bool { ![.reportedJobsStayActive, .restoreKeepsClock, .backupsBelongToSystem].contains(self) }
-
-    /// The quirks of the profile `server`. The race of a new job's list is only for tests, and the public source has
-    /// patched the update that replaces a job.
-    package static let all = Set(allCases.filter { !$0.isRefuted }).subtracting([
-        .newJobsAreUnlisted, .updateReplacesJob,
-    ])
+    /// How the server's log and a failed test's report explain it when it is on.
+    package var explanation: String { "\(name): \(facts.server)" }
 
     /// The name in options, headers and lists, such as `cron-seconds-first`.
     package var name: String { Self.names[rawValue] }

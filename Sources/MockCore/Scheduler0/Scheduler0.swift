@@ -49,24 +49,6 @@ final class Scheduler0 {
         }
     }
 
-    /// Creates a stand-in that handles one request with the real server's quirks, and is then discarded. It gets copies
-    /// of the state that a handler reads from `api`, so a handler's changes to that state do not reach `api`.
-    init(standingInFor api: Scheduler0) {
-        engine = api.engine
-        options = api.options
-        document = api.document
-        shared = SharedState(api.options)
-        shared.quirks = Quirk.all.filter(api.expects)
-        shared.forwarding = api.shared.forwarding
-        timetables = TimetableCache(quirks: shared.quirks)
-        quotaCounts = api.quotaCounts
-        quirkState = api.quirkState
-        taskPace = api.taskPace
-        prompts = api.prompts
-        hasScripts = api.hasScripts
-        listIndexes = api.listIndexes
-    }
-
     /// Initialises an empty store before a seed is loaded.
     func start(_ db: Database) throws {
         credentials.forget()

@@ -72,11 +72,12 @@ package final class CheckpointCoder {
             }
         }
         var state = try JSON.parse(bytes).objectValue ?? [:]
+        var settings = world.scheduler0.options.recordedSettings.objectValue ?? [:]
         // The settings show every job default, but a seed that is loaded later gets only the named ones.
-        if var settings = state["settings"]?.objectValue, settings.keys.contains("flaskJobDefaults") {
+        if settings.keys.contains("flaskJobDefaults") {
             settings["flaskJobDefaults"] = .object(world.flask.settings.jobDefaults.named)
-            state["settings"] = .object(settings)
         }
+        state["settings"] = .object(settings)
         return .object(state)
     }
 

@@ -67,7 +67,9 @@ struct StateDocument {
             guard let value = try reader.value(object[key], column(), pointer: "") else { return }
             try engine.keep(name, value, db)
         }
-        let settings = try setting("settings", as: "Settings")
+        let settings = try object["settings"].map {
+            try fieldReader.check(SettingsUpgrade.ofFile($0), at: "/settings", as: "Settings")
+        }
         if let settings {
             do throws(ControlError) { _ = try world.options.changed(by: settings) } catch {
                 throw reader.fail("/settings", error.error)
@@ -110,7 +112,7 @@ struct StateDocument {
     func members() throws -> JSONObject {
         var object = JSONObject()
         object.append("createdAt", .string(engine.createdAt.rfc3339()))
-        object.append("settings", world.scheduler0.options.settingsJSON)
+        object.append("settings", world.scheduler0.options.savedSettings)
         object.append("clock", ClockState.json(engine.clock))
         object.append("faults", engine.faults.json(at: engine.clock.latest))
         for api in world.apis {

@@ -48,18 +48,18 @@ extension World {
     /// Switches on extra quirks without storing them. A quirk that the user has switched off stays off.
     package func injectQuirks(_ quirks: Set<Quirk>) {
         let options = scheduler0.options
-        let allowed = quirks.intersection(Quirk.all).filter { options.quirks[$0.name] != false }
+        let allowed = quirks.intersection(Profile.server.quirks).filter(scheduler0.expects)
         let wanted = options.chosenQuirks.union(allowed)
         guard wanted != shared.quirks else { return }
-        shared.quirks = wanted
+        shared.differences.quirks = wanted
         scheduler0.use(options)
     }
 
     /// The names of the quirks that the variant `real-server` does not change.
     package var fixedQuirks: [String] {
         let options = scheduler0.options
-        let free = Quirk.all.subtracting(options.chosenQuirks)
-        let fixed = Quirk.allCases.filter { !$0.isSwept || !free.contains($0) || options.quirks[$0.name] == false }
+        let free = Profile.server.quirks.subtracting(options.chosenQuirks)
+        let fixed = Quirk.allCases.filter { !$0.facts.isSwept || !free.contains($0) || !scheduler0.expects($0) }
         return fixed.map(\.name)
     }
 

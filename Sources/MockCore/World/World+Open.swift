@@ -130,7 +130,7 @@ extension World {
             try engine.keep("created_at", engine.createdAt.milliseconds, db)
             try scheduler0.start(db)
             try engine.agenda.reload(db)
-            try shared.differences.excusing(as: .ofSeed) {
+            try shared.differences.loadingSeed {
                 try StateDocument(world: self, db: db).read(source, file: file)
             }
         }

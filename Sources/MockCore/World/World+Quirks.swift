@@ -2,6 +2,8 @@ package import MockEngine
 import WireJSON
 
 extension World {
+    package var profile: Profile { scheduler0.options.profile }
+
     /// The quirks that are on and have changed a response or a run since the last reset, in the order in which they
     /// were first triggered.
     package var triggeredQuirks: [Quirk] { shared.differences.triggeredQuirks }

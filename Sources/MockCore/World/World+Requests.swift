@@ -34,7 +34,7 @@ extension World {
         shared.differences.beginRequest()
         switch serve() {
         case .response(let response):
-            if request.api == scheduler0.name { shared.differences.markUnsetDates(in: response, of: shared.quirks) }
+            if request.api == scheduler0.name { shared.differences.markUnsetDates(in: response) }
             return .response(shared.differences.mark(response, to: request.call))
         case .webhook(var webhook):
             // The status is 200 whatever becomes of the webhook, and other requests are handled in the meantime.

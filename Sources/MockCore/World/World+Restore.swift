@@ -4,7 +4,7 @@ extension World {
     /// Replaces the world's data with a backup that has been validated. Inferred: server-behaviour 12, restore.
     func restore(_ backup: Database, into db: Database) throws {
         defer { forgetLaterMoves() }
-        guard scheduler0.markTriggered(.restoreKeepsClock) else {
+        guard scheduler0.meets(.restoreKeepsClock) else {
             try backup.copy(to: db)
             try reload(db)
             return try engine.transaction(db) { try releaseHeldJobs(db) }

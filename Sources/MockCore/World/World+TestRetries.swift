@@ -9,7 +9,7 @@ extension World {
     package func retry(_ webhook: PendingWebhook, calls: Int64, took: Span) -> (delivery: Delivery, pause: Span)? {
         let pause = Retries.pause
         guard calls <= webhook.retryMax, took + pause < Self.invocationLimit,
-            scheduler0.isOnElseReport(.testInvokeRetries, "the real server retries a failed test invocation")
+            scheduler0.meets(.testInvokeRetries, "the real server retries a failed test invocation")
         else { return nil }
         // A request cannot move a frozen clock, so the pauses show only in the time that each webhook carries.
         var delivery = again(webhook.delivery, at: engine.clock.latest + pause * (isClockFrozen ? calls : 1))

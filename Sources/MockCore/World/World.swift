@@ -45,6 +45,7 @@ package final class World {
                     mark: "7 written dates, batches, attempts",
                     sql: [Scheduler0Tables.writtenDatesAndBatches, Scheduler0Tables.attempts]),
                 .init(mark: "8 manual runs", sql: [Scheduler0Tables.manualRuns]),
+                .init(mark: "9 profiles", sql: [SettingsUpgrade.ofDatabase]),
             ]))
     }
 

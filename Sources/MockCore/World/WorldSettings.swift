@@ -78,10 +78,8 @@ extension World {
 
     /// Applies the options to both APIs. The caller must replan the jobs if the quirks have changed.
     func use(_ options: WorldOptions) {
-        shared.quirks = options.chosenQuirks
+        shared.differences.use(options)
         scheduler0.use(options)
-        shared.differences.switches = options.quirks
-        shared.differences.isAtFirstLevel = options.isAtFirstLevel
         (flask.zone, flask.login, flask.settings) = (options.flaskTimezone, options.flaskAuth, options.flask)
     }
 

@@ -65,21 +65,11 @@ extension Database {
         }
     }
 
-    /// Runs `body`, in which a statement that would change the database throws instead.
-    package func refusingWrites(_ body: () throws -> Void) rethrows {
-        refusesWrites = true
-        defer { refusesWrites = false }
-        try body()
-    }
-
     /// Binds the arguments, passes the statement to `body`, and then resets it for its next use.
     private func execute<T>(
         _ sql: String, _ arguments: SQLArguments, _ body: (OpaquePointer) throws -> T
     ) throws -> T {
         let statement = try statement(sql)
-        if refusesWrites, sqlite3_stmt_readonly(statement) == 0 {
-            throw DatabaseError(code: SQLITE_READONLY, message: "writes are refused", sql: sql)
-        }
         guard sqlite3_bind_parameter_count(statement) == CInt(arguments.count) else {
             throw DatabaseError(code: SQLITE_MISUSE, message: "wrong number of arguments", sql: sql)
         }

@@ -12,7 +12,6 @@ package final class Database {
     /// The in-memory file, or nil for a database on disk.
     let memory: MemoryFile?
     private var statements: [String: OpaquePointer] = [:]
-    var refusesWrites = false
     /// Whether the file has a write-ahead log, which some file systems do not support.
     var hasLog = false
     var isMarkingLog = false

@@ -106,7 +106,10 @@ final class ScheduledWebhooks {
     private static func send(
         _ delivery: Delivery, _ sinkResponse: SinkResponse?, on thread: MoveThread, through actor: WorldActor
     ) -> Task<Void, Never> {
-        Task(executorPreference: thread.executor) { await actor.finishSending(delivery, sinkResponse) }
+        @Sendable func finish(in actor: isolated WorldActor) async {
+            await actor.webhooks.finishSending(delivery, sinkResponse, in: actor)
+        }
+        return Task(executorPreference: thread.executor) { await finish(in: actor) }
     }
 
     func finishSending(_ delivery: Delivery, _ sinkResponse: SinkResponse?, in actor: isolated WorldActor) async {
@@ -135,11 +138,5 @@ final class ScheduledWebhooks {
         guard !actor.isStopped, world.awaits(delivery.id) else { return }
         actor.report(delivery, delivered, since: start, number: number)
         world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: actor.turn.wall)
-    }
-}
-
-extension WorldActor {
-    fileprivate func finishSending(_ delivery: Delivery, _ sinkResponse: SinkResponse?) async {
-        await webhooks.finishSending(delivery, sinkResponse, in: self)
     }
 }

@@ -4,7 +4,7 @@ import WireJSON
 extension Recording {
     /// Before revision 2, `null` in a seed with `extends` removed the quickstart row's value. Any later response can
     /// depend on that value, so the seed is written out as it was read then, and the whole recording is still compared.
-    mutating func upgradeSeeds() {
+    mutating func upgradeSeeds(ofRevision revision: Int) {
         guard revision < 2 else { return }
         if case .document(let seed, let name) = options.seed, let whole = Self.writtenOut(seed) {
             options.seed = .document(whole, name: name)

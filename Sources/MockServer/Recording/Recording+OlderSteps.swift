@@ -3,7 +3,7 @@ import WireJSON
 
 /// Converts the steps that only earlier releases recorded. Each keeps its place, so that its number stays the file's.
 extension Recording {
-    mutating func upgradeSteps() {
+    mutating func upgradeSteps(ofRevision revision: Int) {
         if revision < 14 { markWebhooksForOwnSinks() }
         for (index, step) in steps.enumerated() where revision < 16 {
             guard case .request(.control, let request) = step.action else { continue }

@@ -16,9 +16,11 @@ extension Recording {
             throw RecordingError(
                 description: "it has format version \(version); this program reads version \(Self.version)")
         }
-        let start = file["start"]
+        let revision = json["revision"] == .none ? 0 : try file.number("revision")
+        var start = file["start"]
+        if revision < 18 { start.json = OlderProfiles.upgrade(start: start.json, steps: json["steps"] ?? []) }
         self.init(world: try file.text("world"), options: try Self.options(start), began: try start.instant("wall"))
-        revision = json["revision"] == .none ? 0 : try file.number("revision")
+        isOfEarlierRelease = revision < Self.revision
         release = json["server"]?.stringValue ?? "0.1.0"
         awaitsSeed = start.json["awaitsSeed"] == true
         if start.json["lastDeliveryId"] != .none {
@@ -39,8 +41,9 @@ extension Recording {
         guard try file.number("stepCount") == steps.count, orders == Array(orders.indices), starts == starts.sorted(),
             steps.allSatisfy({ $0.response?.order ?? .max > $0.order })
         else { throw RecordingError(description: "it is damaged: steps are missing or out of order") }
-        upgradeSeeds()
-        upgradeSteps()
+        upgradeSeeds(ofRevision: revision)
+        upgradeSteps(ofRevision: revision)
+        if revision < 18 { steps = steps.map(OlderProfiles.upgrade) }
     }
 
     private static func options(_ start: Fields) throws(RecordingError) -> WorldOptions {
@@ -109,7 +112,7 @@ extension Recording {
 
 /// Reads the fields of one object in the file. It keeps the object's JSON pointer for error messages.
 private struct Fields {
-    let json: JSON
+    var json: JSON
     let place: String
 
     subscript(name: String) -> Fields { Fields(json: json[name] ?? .null, place: "\(place)/\(name)") }

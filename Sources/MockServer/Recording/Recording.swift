@@ -46,9 +46,9 @@ package struct Recording: Sendable {
     /// Raise it once for each release that changes a recorded response, a webhook or a prompt's result.
     package static let revision = 18
 
-    /// The revision of the program that made the recording.
-    package internal(set) var revision = Recording.revision
-    /// The version of that program.
+    /// Whether a program with an earlier revision made the recording.
+    var isOfEarlierRelease = false
+    /// The version of the program that made it.
     package internal(set) var release = mockServerVersion
     package let world: String
     var options: WorldOptions

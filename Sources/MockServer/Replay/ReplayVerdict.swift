@@ -25,7 +25,7 @@ package struct ReplayVerdict: Sendable {
 
     init(of recording: Recording) {
         steps = recording.steps
-        isOlder = recording.revision < Recording.revision
+        isOlder = recording.isOfEarlierRelease
     }
 
     /// One line for each difference, in the order of the steps. Any of them fails the replay.

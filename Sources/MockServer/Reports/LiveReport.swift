@@ -92,13 +92,10 @@ extension Finding {
         let difference = entry.difference
         self.init(
             .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
-            severity: difference.standing == .reproduced ? .deviation : .warning, count: entry.count)
+            severity: difference.isReproduced && difference.verdict == .warnsIfAbsent ? .deviation : .warning,
+            count: entry.count)
         isReproduced = difference.isReproduced
-        switch difference.standing {
-        case .grave, .reproducedHarm: standing = .grave
-        case .ofSeed: standing = .ofSeed
-        case .usual, .reproduced, .announced: standing = .usual
-        }
+        standing = difference.isOfSeed ? .ofSeed : difference.failsTest ? .grave : .usual
     }
 }
 

@@ -1,3 +1,4 @@
+package import MockCore
 public import Sockets
 
 /// A server that accepts connections.
@@ -62,4 +63,13 @@ public final class RunningServer: Sendable {
 
     /// Returns when the server has stopped, whoever has called ``stop()``.
     public func waitUntilStopped() async throws { try await running.waitUntilStopped() }
+}
+
+extension RunningServer {
+    /// The profile of the default world, which a seed or a database may have chosen.
+    package func profile() async -> Profile? {
+        func read(_ actor: isolated WorldActor) -> Profile { actor.turn.world.profile }
+        guard let world = worlds.find(.default) else { return nil }
+        return await read(world.actor)
+    }
 }

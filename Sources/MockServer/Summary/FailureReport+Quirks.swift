@@ -16,7 +16,7 @@ extension FailureReport {
                 }
             }
         }
-        let ofRuns = facts.triggeredQuirks.reversed().filter { $0.consequence == .changesRunsOrData }
+        let ofRuns = facts.triggeredQuirks.reversed().filter(\.facts.changesRuns)
         var seen: Set<Quirk> = []
         return ((ofResponses.first ?? []) + ofRuns + ofResponses.joined()).filter { seen.insert($0).inserted }
     }
@@ -25,7 +25,7 @@ extension FailureReport {
 
     var otherQuirks: [String] {
         let explained = suspects
-        let others = facts.triggeredQuirks.filter { !explained.contains($0) }.sorted { $0.consequence < $1.consequence }
+        let others = facts.triggeredQuirks.filter { !explained.contains($0) }
         guard !others.isEmpty else { return [] }
         let names = others.map(\.name).joined(separator: ", ")
         return ["other quirks, which `scheduler0-mock differences` explains: \(names)"]

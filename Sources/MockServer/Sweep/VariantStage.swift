@@ -28,7 +28,7 @@ struct VariantStage {
     init(_ variant: Variant?, in turn: WorldTurn) {
         self.variant = variant
         if case .realServer(let names, _)? = variant {
-            quirks = Set(names?.compactMap { Quirk(name: $0) } ?? Quirk.allCases.filter(\.isSwept))
+            quirks = Set(names?.compactMap { Quirk(name: $0) } ?? Quirk.allCases.filter(\.facts.isSwept))
             isApplied = true
         } else {
             quirks = []

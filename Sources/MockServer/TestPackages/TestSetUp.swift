@@ -60,7 +60,7 @@ struct TestSetUp: Sendable {
         // A client that sends no `options` chooses its own defaults.
         guard body.has("options") else { return }
         let level = environment.exec?["apiLevel"]?.stringValue ?? "1.2"
-        defaults = SettingsLayers.resolve([["apiLevel": .string(level), "likeProduction": true], defaults])
+        defaults = SettingsLayers.resolve([["apiLevel": .string(level), "forTests": true], defaults])
         if clock == nil { chooseClock(options, under: try variant ?? Self.variant(in: body.json["sweep"] ?? [:])) }
         checkAcceptedCauses(options.strings("accept"))
         lastCalls = try Self.calls(

@@ -17,7 +17,7 @@ enum ErrorRule: String, CaseIterable, Codable, Sendable {
         case .otherType: !error.isAmong(.programming) && !error.isAmong(.missingRecord)
         case .originUnknown: error.origin == nil
         case .raisedOnPurpose: error.origin == .raise
-        case .outsideApplication: error.frames.isEmpty
+        case .outsideApplication: error.stack.isEmpty
         case .missingRecord: error.isAmong(.missingRecord)
         case .librarySubclass: !error.hasBuiltInType
         case .programmingError: true

@@ -3,7 +3,7 @@ extension TestFailure {
     init(ofTest error: RaisedError) {
         let diagnosis = Diagnosis(error)
         let kind = Kind(of: error, diagnosis.rule)
-        self.init(kind: kind, message: error.message, location: error.frames.last?.location)
+        self.init(kind: kind, message: error.message, location: error.stack.last?.location)
         self.diagnosis = diagnosis
         isCrash = kind != .test && diagnosis.rule.isCrashOfCall
         // Only a library's ValueError counts. Tests use `(job,) = jobs` and `raise ValueError` as assertions.
@@ -13,7 +13,7 @@ extension TestFailure {
     /// Classifies a handler's error. It can count as a crash only with the status 500, because any other status shows
     /// that the application has handled the error.
     package init(ofHandler error: RaisedError, hasStatus500: Bool) {
-        self.init(kind: .application, message: error.message, location: error.frames.last?.location)
+        self.init(kind: .application, message: error.message, location: error.stack.last?.location)
         diagnosis = Diagnosis(error)
         isCrash = hasStatus500 && diagnosis?.rule.isCrashOfHandler == true
     }
@@ -27,7 +27,7 @@ extension TestFailure.Diagnosis {
 
 extension TestFailure.Kind {
     fileprivate init(of error: RaisedError, _ rule: ErrorRule) {
-        guard let last = error.frames.last, !last.isTestCode, !error.isAmong(.assertion) else {
+        guard let last = error.stack.last, !last.isTestCode, !error.isAmong(.assertion) else {
             self = .test
             return
         }

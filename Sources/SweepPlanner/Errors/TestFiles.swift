@@ -21,14 +21,14 @@ extension RaisedError {
     /// Whether the application called into a test file or a mock, and the error arose there.
     var isFromFake: Bool {
         Self.mockModules.contains(module ?? "")
-            || frames.last?.isInTestFile == true && frames.contains { !$0.isInTestFile }
+            || stack.last?.isInTestFile == true && stack.contains { !$0.isInTestFile }
     }
 
     /// The application's six innermost lines, listed from the outside in. If every frame is in a test file, the
     /// application is assumed to be defined there, and all frames count.
     var applicationLines: String? {
-        let own = frames.filter { !$0.isInTestFile }
-        let lines = (own.isEmpty ? frames : own).suffix(6).map(\.location)
+        let own = stack.filter { !$0.isInTestFile }
+        let lines = (own.isEmpty ? stack : own).suffix(6).map(\.location)
         return lines.isEmpty ? nil : lines.joined(separator: " via ")
     }
 }

@@ -33,11 +33,13 @@ package struct RaisedError: Decodable, Sendable {
     /// The error's type, followed by the types that it inherits from, such as `builtins.KeyError`.
     let types: [String]
     /// The frames of the user's code, outermost first. Those of libraries are left out.
-    @EmptyByDefault var frames: [Frame] = []
+    var frames: [Frame]?
     /// How the error arose, or nil if the package could not tell.
     var origin: Origin?
     /// The module of the innermost frame, which may be a library's.
     var module: String?
     /// Whether it was raised while another error was being handled.
     var isWhileHandling: Bool?
+
+    var stack: [Frame] { frames ?? [] }
 }

@@ -112,21 +112,21 @@ package struct Trace: Codable, Sendable {
     package var hasThreadConflict: Bool?
     /// The handlers that failed, or got a webhook that the variant had changed. Each is named by its file and line, or
     /// by its method and path if the line is unknown.
-    @EmptyByDefault package var handlers: [String] = []
+    package var handlers: [String] = []
     /// Whether a webhook went to a URL, where no test package sees its handler.
     package var hasURLTarget: Bool?
-    @EmptyByDefault package var failedSelfChecks: [FailedSelfCheck] = []
+    package var failedSelfChecks: [FailedSelfCheck] = []
     /// The test's first failure, if its package has reported it.
     package var failure: TestFailure?
-    @EmptyByDefault package var handlerRuns: [HandlerRun] = []
+    package var handlerRuns: [HandlerRun] = []
     /// The names of the calls that the test has declared with `must_succeed`.
-    @EmptyByDefault package var dependencies: [String] = []
+    package var dependencies: [String] = []
     /// The method and path of each executor that has had a job, and of those that got a webhook. Sinks are left out.
-    @EmptyByDefault package var routes: [String] = []
-    @EmptyByDefault package var calledRoutes: [String] = []
+    package var routes: [String] = []
+    package var calledRoutes: [String] = []
     package var hosts: Hosts?
     /// The hosts whose webhooks were not sent, because the passing run had not called them.
-    @EmptyByDefault package var withheld: [String] = []
+    package var withheld: [String] = []
 
     package init() {}
 

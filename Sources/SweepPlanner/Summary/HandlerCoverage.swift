@@ -8,7 +8,7 @@ package struct HandlerCoverage: Codable, Sendable {
     private var declared: Set<String> = []
     private var reached: Set<String> = []
     /// The calls that were declared in a test whose webhooks go to a URL.
-    @EmptyByDefault private var declaredForURL: [String] = []
+    private var declaredForURL: [String] = []
     private var hasHandler = false
 
     init(_ trace: Trace) {

@@ -13,8 +13,8 @@ package struct SweptTest: Codable, Sendable {
     /// How many times the sweep reran the test.
     package var reruns: Int?
     var coverage: HandlerCoverage?
-    @EmptyByDefault var cutKinds: [String] = []
-    @EmptyByDefault var failedSelfChecks: [FailedSelfCheck] = []
+    var cutKinds: [String] = []
+    var failedSelfChecks: [FailedSelfCheck] = []
 
     package init(name: String, accept: [String], plan: Plan) {
         self.name = name

@@ -45,7 +45,6 @@ extension WorldOptions {
         if case .document(let seed, _) = seed, seed["settings"]?["apiLevel"] != nil { return nil }
         guard assumesLevel, let sdk = InstalledSDK(for: command, environment) else { return nil }
         apiLevel = sdk.level
-        assumesLevel = sdk.level == .v1_2
         return "API level \(sdk.level.rawValue), for the installed Python SDK \(sdk.version)"
     }
 }

@@ -22,7 +22,8 @@ struct WorldFlags: ParsableArguments {
     var apiLevel: APILevel?
 
     @Option(
-        help: "Reproduce the real server's quirks where the documentation is silent, none, or all. (default: realistic)"
+        help:
+            "Which quirks of the real server to reproduce. (default: lenient under serve and at API level 1.0, or else realistic)"
     )
     var profile: Profile?
 

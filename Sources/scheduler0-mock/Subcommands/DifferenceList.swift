@@ -18,15 +18,14 @@ struct DifferenceList: ParsableCommand {
     private static var list: String {
         Quirk.allCases.map { quirk in
             let facts = quirk.facts
-            let warns = facts.isReported ? "yes" : "never"
             return """
                 \(quirk.name)
                   documented   \(facts.documents)
                   real server  \(facts.server)
                   advice       \(facts.instead)
                   evidence     \(facts.evidence.summary)
-                  by default   \(quirk.treatment.summary)
-                  warns        \(quirk.isWarningOnly ? "under every profile" : warns)
+                  reproduced   \(facts.reproduced.summary)
+                  in a test    \(facts.verdict.summary)
 
                 """
         }.joined()
@@ -38,93 +37,60 @@ struct DifferenceList: ParsableCommand {
         """
         # Differences from the real server
 
-        A *quirk* is a known way in which the real server deviates from its API documentation. This page is
-        ordered by what the default profile does about each.
+        A *quirk* is a known way in which the real server deviates from its API documentation. This page groups the
+        quirks by the first [profile](concepts.md#profiles) that reproduces them. `--quirk NAME` and `--no-quirk NAME`
+        switch a single one on or off. `scheduler0-mock differences --markdown` generates this page.
 
         A quirk that the mock reproduces is named in the header `X-Mock-Quirks`, once in the log, and in a failed test's
-        report. Any other quirk that would have changed the outcome is a *difference*. It is named in `X-Mock-Differs`,
-        in `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
+        report. Any other quirk that a request meets is a *difference*. It is named in `X-Mock-Differs`, in
+        `GET /__admin/differences`, once in the log, and at the end of `exec` or pytest.
 
-        The mock cannot see that you follow some advice, such as making a receiver idempotent.
-        [Accept the difference](reports.md#accept-a-finding) then. `--quirk NAME` and `--no-quirk NAME` switch one quirk
-        on or off. `scheduler0-mock differences --markdown` generates this page.
+        The column "In a test" says what happens to a test that meets the quirk. If it is empty, the test gets a warning
+        only where the mock does not reproduce the quirk. Strict mode fails on every quirk that is not silent. A seed and
+        a refused request only warn. The mock cannot see that you follow some advice, such as making a receiver
+        idempotent, so [accept the difference](reports.md#accept-a-finding) then.
 
-        ## Quirks that fail the test
+        ## Reproduced from `lenient` on
 
-        These requests succeed on the real server, and do harm later. The mock accepts them too, and fails the test when
-        it ends. They only warn if they come from a seed. A spec of five fields also only warns if `/prompt` has
-        returned it at [API level](settings.md#api-levels) 1.0.
-        [Feature 3](quotas.md#features) raises an account's execution quota.
+        `scheduler0-mock differences` also prints what the documentation says of each. When a request creates or updates
+        a job, the mock checks its next 12 years for clock changes, distant runs and an endDate between two runs.
 
-        \(table { $0.treatment == .harms })
+        If a recurring job in a seed has no start or a past one, the mock assumes that its first run is over, and runs
+        it by its spec. It does the same for a new job whose past start it accepts. The control API resumes a paused job
+        in spite of `idle-jobs-stay-idle`. Under `task-events-first`, a task that has ended within the last second
+        returns state 1, then state 2 without output, and then all of it.
 
-        These only warn at level 1.0, whose documentation shows the requests:
+        \(table(of: .from(.lenient)))
 
-        \(table { $0.treatment == .harmsAboveFirstLevel })
-
-        ## Quirks that are reproduced in tests
-
-        A test's world, and any under `exec`, has the [setting](settings.md) `likeProduction`, and responds to these as
-        production does. The mock follows the documentation instead under `serve` without `--like-production`, under the
-        profile `documented`, and at API level 1.0.
-
-        ### Refused in production
-
-        Your code gets production's status and message, and the run's summary names the refusal. A spec of five fields
-        that production cannot read is refused in the same way. A seed is not refused. If a world accepts one of these
-        requests because `likeProduction` is off, the test fails afterwards, except at API level 1.0.
+        ## Reproduced from `realistic` on
 
         A start that equals the world's present time is refused, because in production it would have passed when the
         request arrives. So is a start within the last minute of the real clock. A date that is past on the world's
         clock, but not on the real one, is accepted with a warning.
 
-        \(table { $0.treatment == .refusedInProduction })
-
-        ### Traps
-
         The list that follows `POST /jobs` within a real second lacks that request's jobs, and the list after it has them.
         They are listed at once if their task has returned state 2, a request has found one by its ID, the test has moved
-        the clock, or a fault has touched the POST. Their runs are not delayed, and this quirk never warns.
+        the clock, or a fault has touched the POST. Their runs are not delayed.
 
-        \(table { $0.treatment == .reproducedInTests })
+        \(table(of: .from(.realistic)))
 
-        ## Quirks that are reproduced
+        ## Reproduced by `server`
 
-        `scheduler0-mock differences` also prints what the documentation says of each. Strict mode fails a test that
-        meets one. When a request creates or updates a job, the mock checks its next 12 years for clock changes, distant
-        runs and an endDate between two runs.
+        The other profiles leave these out because they do harm, contradict a source document or the OpenAPI document,
+        or were never seen running. A spec of five fields only warns if `/prompt` has returned it at
+        [API level](settings.md#api-levels) 1.0.
 
-        If a recurring job in a seed has no start or a past one, the mock assumes that its first run is over, and runs
-        it by its spec. It does the same for a new job whose past start it accepts. The control API resumes a paused job
-        in spite of `idle-jobs-stay-idle`. That quirk, `planned-run-stays`, `finished-jobs-are-rewritten` and
-        `any-path-is-restored` can lose runs or data.
+        \(table(of: .from(.server)))
 
-        \(table { $0.treatment == .reproduced && $0.facts.isReported && !$0.isRefuted })
+        ## Reproduced only by name
 
-        ### Quirks that never warn
+        \(table(of: .byName))
 
-        These change the format of a response or depend on timing, so no mode fails on them. `task-events-first` is a
-        race on the real server. Within a second of its end, a job-creation task takes the longest path in the mock:
-        state 1, then state 2 without output, then the complete task.
+        ## Never reproduced
 
-        \(table { $0.treatment == .reproduced && !$0.facts.isReported && !$0.isRefuted })
+        [Feature 3](quotas.md#features) raises an account's execution quota.
 
-        ## Quirks that the default does not reproduce
-
-        For most of these, the mock follows the documentation and reports a difference. `--profile server` reproduces
-        them, except for `unusual-clock-changes` and those that the real server was found not to have.
-
-        ### The mock's purpose or a source document says the opposite
-
-        \(table { $0.treatment == .contradicted })
-
-        ### Never seen running, or not reproducible
-
-        \(table { $0.treatment == .unseen || $0.isRefuted })
-
-        ### They violate the OpenAPI document
-
-        \(table { $0.treatment == .violatesDocument })
+        \(table(of: .never))
 
         \(requeueing)
 
@@ -145,9 +111,8 @@ struct DifferenceList: ParsableCommand {
         [What was run](evidence/observed.md) has the details, and what the mock does not imitate.
         `scheduler0-mock calibrate` finds out which quirks your cluster has.
 
-        An invalid update of a deleted job returns 404 without a warning, although the real server can return 400. The
-        profile `documented` returns dates in UTC, so there `zulu-dates-are-local` does not warn of a date that a client
-        may have copied from a response.
+        Without `dates-keep-offset`, the mock returns dates in UTC. `zulu-dates-are-local` then does not warn of a date
+        that a client may have copied from a response.
 
         """
     }
@@ -179,32 +144,42 @@ struct DifferenceList: ParsableCommand {
         the lead is 0. Repeat that after each event that raises the lead.
         """
 
-    /// The documented behaviour has a column only where the default profile follows it.
-    private static func table(of isIncluded: (Quirk) -> Bool) -> String {
-        let quirks = Quirk.allCases.filter(isIncluded)
-        let isReproduced = quirks.allSatisfy { $0.treatment == .reproduced }
+    /// The documented behaviour has a column only where `serve` follows it.
+    private static func table(of reproduction: QuirkFacts.Reproduction) -> String {
         func row(_ name: String, _ documented: String, _ others: String...) -> String {
-            let cells = [name] + (isReproduced ? [] : [documented]) + others
+            let cells = [name] + (reproduction == .from(.lenient) ? [] : [documented]) + others
             return "| \(cells.joined(separator: " | ")) |"
         }
-        let head = row("Quirk", "Documented or expected", "Real server", "Advice", "Other evidence")
-        let rule = "|" + String(repeating: "---|", count: isReproduced ? 4 : 5)
-        let rows = quirks.map { quirk in
+        let head = row("Quirk", "Documented or expected", "Real server", "Advice", "In a test", "Other evidence")
+        let rule = row("---", "---", "---", "---", "---", "---").filter { $0 != " " }
+        let rows = Quirk.allCases.filter { $0.facts.reproduced == reproduction }.map { quirk in
             let facts = quirk.facts
-            return row("`\(quirk.name)`", facts.documents, facts.server, facts.instead, facts.evidence.beyondUsual)
+            let verdict = facts.verdict == .warnsIfAbsent ? "" : facts.verdict.summary
+            return row(
+                "`\(quirk.name)`", facts.documents, facts.server, facts.instead, verdict, facts.evidence.beyondUsual)
         }
         return ([head, rule] + rows).joined(separator: "\n")
     }
 }
 
-extension Quirk.Treatment {
+extension QuirkFacts.Reproduction {
     fileprivate var summary: String {
         switch self {
-        case .harms: "fails the test"
-        case .harmsAboveFirstLevel: "fails the test, except at API level 1.0"
-        case .refusedInProduction, .reproducedInTests: "reproduced in tests and under exec, except at API level 1.0"
-        case .reproduced: "reproduced"
-        case .contradicted, .unseen, .violatesDocument: "not reproduced"
+        case .from(let first): "by " + Profile.allCases.filter { $0 >= first }.map(\.rawValue).joined(separator: ", ")
+        case .byName: "only with --quirk"
+        case .never: "never"
+        }
+    }
+}
+
+extension QuirkFacts.Verdict {
+    fileprivate var summary: String {
+        switch self {
+        case .silent: "silent"
+        case .warnsIfAbsent: "warns where it is not reproduced"
+        case .warns: "warns"
+        case .fails(from: .documented): "fails"
+        case .fails(let first): "fails from \(first.rawValue) on, and otherwise warns"
         }
     }
 }

@@ -59,7 +59,7 @@ struct Exec: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
-        options.world.likeProduction = options.world.likeProduction ?? true
+        options.world.isForTests = true
         if let line = options.world.assumeLevel(for: command.first, environment) {
             Standard.error.write("scheduler0-mock exec: \(line)\n")
         }

@@ -55,8 +55,9 @@ struct Serve: ParsableCommand {
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
-    @Flag(help: "Reproduce production's refusals and races, as the test packages and exec do.")
-    var likeProduction = false
+    /// The pytest plugin passes this, so that the worlds which tests share have a test's default profile too.
+    @Flag(help: .private)
+    var forTests = false
 
     @OptionGroup(title: "Log")
     var log: LogFlags
@@ -79,6 +80,7 @@ struct Serve: ParsableCommand {
         try waitFor {
             let server = try await MockServer.startForCommand(options)
             StopRequest.handle { _ in _ = Task { try await server.stop() } }
+            if let profile = await server.profile() { options.logger.notice("profile \(profile.rawValue)") }
             do {
                 try readyFile?.write(server.baseURL)
             } catch {
@@ -109,10 +111,7 @@ struct Serve: ParsableCommand {
 
     private func options(_ environment: Environment) throws(CommandFailure) -> ServerOptions {
         var options = ServerOptions(world: try world.options(environment), logger: try log.logger(environment))
-        if try environment.isSet(likeProduction, "like-production") {
-            options.world.likeProduction = true
-            options.world.markAsChosen(["likeProduction"])
-        }
+        options.world.isForTests = forTests
         if let value = try environment.value(host, "host") { options.host = value.name }
         if let value = try environment.value(port, "port") { options.port = value.number }
         try network.apply(to: &options, environment)

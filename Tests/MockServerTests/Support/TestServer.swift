@@ -2,6 +2,7 @@ import Logging
 import MockCore
 import MockServer
 import SocketTesting
+import TestTraits
 import Testing
 
 /// Runs `body` against a server of its own on a free port.
@@ -10,7 +11,9 @@ func withServer<Value>(
     body: (RunningServer) async throws -> Value
 ) async throws -> Value {
     var options = ServerOptions(world: WorldOptions(), logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
-    (options.port, options.world.profile) = (0, .documented)
+    options.port = 0
+    if MockChoice.current.isDocumented { (options.world.profile, options.world.apiLevel) = (.documented, .v1_0) }
+    for name in MockChoice.current.absentQuirks { options.world.quirks[name] = false }
     configure(&options)
     let server = try await MockServer.start(options)
     do {

@@ -62,7 +62,7 @@ class Environment:
     def _apply_settings(self) -> None:
         """Gives the run's world the settings of a test without a marker."""
         with suppress(MockError):  # Each test reports settings that do not fit its seed.
-            defaults = {"apiLevel": default_api_level(self._server), "likeProduction": True}
+            defaults = {"apiLevel": default_api_level(self._server), "forTests": True}
             self._world.call("PUT", "settings", {**defaults, **self._settings})
             # Setting the clock of an unused world loads its seed again, now with these settings.
             if self._settings and self._world.call("GET", "clock")["mode"] == "frozen":

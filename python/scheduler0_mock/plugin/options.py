@@ -38,7 +38,7 @@ OPTIONS = {
     "keep_variables": "leave SCHEDULER0_BASE_URL and the login as they are, except in tests that have a world",
     "tls": "serve HTTPS: a world's url is https://, client() trusts it, and ca_file is for other clients",
     "webhook_hosts": "the hosts besides this machine that webhooks may reach, or * (default: its containers)",
-    "profile": "realistic (default); documented, for the API documentation; or server, for every known deviation",
+    "profile": "documented, lenient, realistic or server (default: realistic, or lenient at API level 1.0)",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
     "accept_difference": "do not fail on the finding of this name, such as a quirk or webhook-failed; repeatable",

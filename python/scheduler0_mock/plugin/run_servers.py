@@ -82,7 +82,7 @@ class RunServers:
         more = {"api_level": given["apiLevel"]} if given.get("apiLevel") else {}
         if not (given.get("url") or url):
             more["backup_dir"] = self._temporary_folder()
-            more["like_production"] = True
+            more["for_tests"] = True
             more["tls"] = is_on(option(self._config, "tls"))
             more["faults"] = os.environ.get(FAULTS_VARIABLE) or None  # The worlds that tests share get them too.
         # Tests run one at a time, and waking a second thread costs more than a request.

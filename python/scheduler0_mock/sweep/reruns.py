@@ -37,7 +37,8 @@ def sweep(session: pytest.Session, items: list[pytest.Item], planner: World, opt
 def not_swept(item: pytest.Item, reason: Optional[str]) -> dict[str, Any]:
     """Returns the entry of a test that has no results."""
     names = {"name": name_of(item), "nodeid": item.nodeid}
-    return {**names, "accept": [], "skipped": {}, "results": [], "notSwept": reason}
+    empty: dict[str, Any] = {"accept": [], "skipped": {}, "results": [], "cutKinds": [], "failedSelfChecks": []}
+    return {**names, **empty, "notSwept": reason}
 
 
 def _progress(config: pytest.Config, line: str) -> None:

@@ -16,8 +16,7 @@ enum AISettings {
         let stored = try StoredAISettings.find(account, request.db)
         var members = ObjectBuilder(request.api.quirks)
         members.add("account_id", account)
-        if stored == nil { request.api.report(.settingsWithoutModel, "the real server returns no provider or model") }
-        if !request.api.markTriggered(.settingsWithoutModel) {
+        if !request.api.meets(.settingsWithoutModel) {
             members.add("provider", stored?.provider ?? stored?.activeModels.first?["provider"]?.stringValue ?? "")
             members.add("model", stored?.model ?? stored?.activeModels.first?["model"]?.stringValue ?? "")
         }
@@ -69,11 +68,11 @@ enum AISettings {
     private static func topLevel(_ name: String, _ fields: Fields, _ request: Request) throws -> String? {
         guard let text = try fields.text(name) else { return nil }
         let drops = "the real server drops a top-level \(name)"
-        return request.api.isOnElseReport(.settingsWithoutModel, at: "/\(name)", drops) ? nil : text
+        return request.api.meets(.settingsWithoutModel, at: "/\(name)", drops) ? nil : text
     }
 
     private static func isIgnored(_ name: String, _ request: Request) -> Bool {
-        request.api.isOnElseReport(.snakeCaseSettingsOnly, at: "/\(name)", "the real server ignores \(name)")
+        request.api.meets(.snakeCaseSettingsOnly, at: "/\(name)", "the real server ignores \(name)")
     }
 
     private static func camelCase(_ name: String) -> String {
@@ -100,7 +99,7 @@ enum AISettings {
             try check(provider: provider.trimmed, model: model.trimmed, place: index, keys: keys)
             let sent: JSON = ["provider": .string(provider), "model": .string(model)]
             let trimmed: JSON = ["provider": .string(provider.trimmed), "model": .string(model.trimmed)]
-            return sent != trimmed && request.api.markTriggered(.modelNamesKeepSpaces) ? sent : trimmed
+            return sent != trimmed && request.api.meets(.modelNamesKeepSpaces) ? sent : trimmed
         }
     }
 

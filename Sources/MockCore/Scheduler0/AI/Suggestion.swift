@@ -29,7 +29,7 @@ enum Suggestion {
         let requestID = "req_" + request.api.identifiers.requestID(number)
         let api = request.api
         let outcome = suggestSendTimes(json, now: request.now, requestID: requestID) { pointer in
-            api.isOnElseReport(.strictTimeWindows, at: pointer, "the real server ignores all or part of this window")
+            api.meets(.strictTimeWindows, at: pointer, "the real server ignores all or part of this window")
         }
         switch outcome {
         case .failure(let problem): throw Problem.sendTime(problem)

@@ -171,7 +171,7 @@ enum Accounts {
 
     private static func reportSpentTokens(_ account: Int64, _ request: Request) {
         guard request.api.quirkState.tokenSpenders.contains(account) else { return }
-        _ = request.api.isOnElseReport(
+        request.api.meets(
             .promptsCostNoToken, "the real server shows more tokens, because prompts cost none")
     }
 
@@ -230,7 +230,7 @@ enum Accounts {
         guard let id = Int64(goUnsigned: text) else { throw Problem.accountIDNotAnInteger(text) }
         if let own = request.account?.id, own != id {
             let call = "\(request.call.method) \(request.operation.pathTemplate)"
-            try request.api.differences.advising("For \(call), use the operator login with that ID in X-Account-ID.") {
+            try request.api.advising("For \(call), use the operator login with that ID in X-Account-ID.") {
                 try request.api.refuse(.accountHeaderEverywhere, .accountMismatch)
             }
         }

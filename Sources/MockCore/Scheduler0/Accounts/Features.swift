@@ -31,7 +31,7 @@ enum Features {
 
     static func json(ofAccount id: Int64, _ request: Request) throws -> JSON {
         let held = try held(by: id, request.db)
-        if held.isEmpty, request.api.markTriggered(.zeroDates) { return .null }
+        if held.isEmpty, request.api.meets(.zeroDates) { return .null }
         return .array(
             Feature.allCases.filter(held.contains).map {
                 ["accountId": .int(id), "featureId": .int($0.rawValue), "feature": .string($0.name)]
@@ -57,7 +57,7 @@ enum Features {
         let message = "the real server returns 204 for the unknown feature \(id)"
         guard
             Feature(rawValue: id) != nil
-                || request.api.isOnElseReport(.unknownFeaturesRemoved, when: .status(204), message)
+                || request.api.meets(.unknownFeaturesRemoved, message)
         else { throw Problem.featureUnknown(id) }
         try checkRemoval(from: account, success: 204, request)
         try request.db.run("DELETE FROM account_features WHERE account_id = ? AND feature_id = ?", [account, id])
@@ -85,7 +85,7 @@ enum Features {
     private static func checkRemoval(from account: Int64, success: Int, _ request: Request) throws {
         if try Accounts.exists(account, request) { return }
         let message = "the real server returns \(success) for the unknown account \(account)"
-        guard request.api.isOnElseReport(.unknownAccountsUnchecked, when: .status(success), message) else {
+        guard request.api.meets(.unknownAccountsUnchecked, message) else {
             throw Problem.accountUnknown
         }
     }

@@ -28,7 +28,7 @@ enum Backups {
     private static func restore(_ request: Request) throws -> HTTPResponse {
         let file = try path(request, ["filePath", "backupPath"])
         let message = "the real server accepts any path, and loses its data if the file is not a database"
-        guard isInFolder(file, request) || request.api.isOnElseReport(.anyPathIsRestored, when: .status(202), message)
+        guard isInFolder(file, request) || request.api.meets(.anyPathIsRestored, message)
         else { throw Problem.backupOutsideFolder(file) }
         return try start(AsyncTasks.restore, file: file, message: "restore initiated", request)
     }
@@ -64,7 +64,7 @@ enum Backups {
         }
         // A seed may lack the System account.
         guard case .some = try Accounts.level(of: Accounts.systemID, request.db) else { return named }
-        return request.api.markTriggered(.backupsBelongToSystem) ? Accounts.systemID : named
+        return request.api.meets(.backupsBelongToSystem) ? Accounts.systemID : named
     }
 
     /// Reports the progress of the latest backup or restore. Documented: sdk-behaviour 2 (Go client 1.4.0).

@@ -47,7 +47,7 @@ enum Cluster {
         let realBehaviour = "the real server returns 200 although there is no such node"
         guard
             try isKnown(id, request)
-                || request.api.isOnElseReport(.unknownNodesRemoved, when: .status(200), realBehaviour)
+                || request.api.meets(.unknownNodesRemoved, realBehaviour)
         else {
             throw Problem.nodeToRemoveUnknown(id)
         }

@@ -59,7 +59,7 @@ enum Credentials {
         var members = try find(id, request).members(request.api)
         members.add("plaintextSecret", secret)
         // The Go client 1.4.0 reads the secret under this name. Documented: sdk-behaviour 7.3.
-        if request.apiLevel == .v1_0, !request.api.markTriggered(.plaintextSecretOnly) {
+        if request.apiLevel == .v1_0, !request.api.meets(.plaintextSecretOnly) {
             members.add("apiSecret", secret)
         }
         return .success(members.json, status: 201)
@@ -70,19 +70,17 @@ enum Credentials {
     private static func lifetime(_ seconds: Int64?, _ api: Scheduler0) -> Span {
         let maxSeconds: Int64 = 90 * 86_400
         let message = "on the real server the credential expires after 5 minutes"
-        guard let seconds, seconds != 0 || api.isOnElseReport(.zeroIsAValue, at: "/expiresInSeconds", message) else {
+        guard let seconds, seconds != 0 || api.meets(.zeroIsAValue, at: "/expiresInSeconds", message) else {
             return .seconds(maxSeconds)
         }
         return .seconds(min(max(seconds, 300), maxSeconds))
     }
 
     /// Checks the right to grant admin, then for an empty list, then each scope.
-    /// Read in source: server-behaviour 4.2. Documented: product decisions, Credential without scopes (API level 1.0
-    /// gets read, write, execute).
+    /// Read in source: server-behaviour 4.2. Documented: product decisions, Credential without scopes.
     private static func scopes(_ words: [String], _ request: Request) throws -> [Scope] {
         if words.contains(Scope.admin.rawValue), !request.caller.may(.admin) { throw Problem.adminGrantRefused }
         if words.isEmpty {
-            guard request.apiLevel == .v1_0 || request.assumesLevel else { throw Problem.scopesMissing }
             try request.api.refuse(.scopesRequired, .scopesMissing, at: "/scopes")
             return [.read, .write, .execute]
         }

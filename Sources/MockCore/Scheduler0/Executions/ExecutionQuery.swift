@@ -27,7 +27,7 @@ struct ExecutionQuery {
         offset = max(0, sentOffset)
         echoedOffset = sentOffset < 0 ? .bigNumber("\(UInt64(bitPattern: sentOffset))") : .int(sentOffset)
         if let text = call.query("limit"), let number = Int64(text), number < 0 {
-            try request.api.breakOff(.negativeLimitBreaksOff)
+            try request.api.refuse(.negativeLimitBreaksOff, .noAnswer)
         }
         let limit = try Self.number(call, "limit", invalid: "limit")
         if limit == 0 { try request.api.refuse(.zeroLimitRefused, .limitNotPositive) }
@@ -57,8 +57,8 @@ struct ExecutionQuery {
 
     private static func offset(_ request: Request) throws -> Int64 {
         if let offset = request.call.query("offset").flatMap({ Int64($0) }), offset < 0,
-            request.api.isOnElseReport(
-                .negativeOffsetsUnchecked, when: .status(200), "the real server returns the first page")
+            request.api.meets(
+                .negativeOffsetsUnchecked, "the real server returns the first page")
         {
             return offset
         }
@@ -126,7 +126,7 @@ struct ExecutionQuery {
     /// Reports the differences that matter for a result of `total` rows.
     func reportDifferences(total: Int64, _ api: Scheduler0) {
         for difference in differences where total > difference.rows {
-            _ = api.isOnElseReport(difference.quirk, difference.message)
+            api.meets(difference.quirk, difference.message)
         }
     }
 }

@@ -25,7 +25,7 @@ enum Executions {
                 """, SQLArguments(query.arguments + [query.limit, offset])
             ) { StoredExecution($0).json(request.api) }
         }
-        let items: JSON = found.total == 0 && request.api.markTriggered(.emptyPageIsNull) ? .null : .array(found.rows)
+        let items: JSON = found.total == 0 && request.api.meets(.emptyPageIsNull) ? .null : .array(found.rows)
         var response = HTTPResponse.success([
             "total": .int(found.total), "offset": query.echoedOffset, "limit": .int(query.limit), "executions": items,
         ])
@@ -40,7 +40,7 @@ enum Executions {
         where condition: String, _ arguments: [any StoredValue], _ request: Request
     ) throws {
         guard try localJobs(where: condition, arguments, atMost: 1, request) > 0 else { return }
-        request.api.report(.localJobsLogFirstRun, localJobDifference)
+        request.api.meets(.localJobsLogFirstRun, localJobDifference)
     }
 
     /// Counts the first executions of local executors' jobs, which the documentation does not have.
@@ -89,7 +89,7 @@ enum Executions {
             "SELECT EXISTS (SELECT 1 FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?)",
             [request.accountID, hours.start, hours.end])
         if hasRows > 0 {
-            _ = request.api.isOnElseReport(.hourlyAnalytics, "the real server counts by the hour: 13 points")
+            request.api.meets(.hourlyAnalytics, "the real server counts by the hour: 13 points")
         }
         try reportLocalJobs(
             where: "account_id = ? AND date_created >= ? AND date_created < ?",
@@ -121,7 +121,7 @@ enum Executions {
             "SELECT COUNT(*) FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?",
             [account, min(inMock, onRealServer), max(inMock, onRealServer)])
         let message = "the real server counts a month as 30 days, which affects \(between) rows"
-        return between > 0 && request.api.isOnElseReport(.monthsOfThirtyDays, message) ? onRealServer : inMock
+        return between > 0 && request.api.meets(.monthsOfThirtyDays, message) ? onRealServer : inMock
     }
 
     /// The real server takes every row of the log for a used execution. Observed: observed 6 (R1).
@@ -138,7 +138,7 @@ enum Executions {
             request.has(.cleanupRetiresJobs) ? 0 : request.api.quirkState.fewerExecutions.count(account: account)
         guard account != Accounts.systemID, Int128(left) - Int128(deficit) > month - rows,
             active > 0 || request.has(.cleanupRetiresJobs),
-            request.api.isOnElseReport(.cleanupRetiresJobs, message)
+            request.api.meets(.cleanupRetiresJobs, message)
         else { return }
         let jobs = AccountJobs(api: request.api, db: request.db, account: account)
         try jobs.deactivate(jobs.notDeactivated(), markingAll: true)

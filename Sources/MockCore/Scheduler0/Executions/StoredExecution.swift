@@ -65,7 +65,7 @@ struct StoredExecution {
 
     /// Read in source: server-behaviour 3.5 (order of fields).
     func json(_ api: Scheduler0) -> JSON {
-        let isAnonymous = state != 0 && reportedID == nil && api.markTriggered(.outcomesHaveNoIdentity)
+        let isAnonymous = state != 0 && reportedID == nil && api.meets(.outcomesHaveNoIdentity)
         let start = isAnonymous ? jobStart.flatMap(WrittenDate.init) : nil
         var members = ObjectBuilder(api.quirks, capacity: 12)
         members.add("id", id)

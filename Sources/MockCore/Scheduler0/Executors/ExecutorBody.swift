@@ -47,7 +47,7 @@ struct ExecutorBody {
         for (field, member) in [("name", \ExecutorBody.name), ("webhookUrl", \.webhookURL)] {
             let text = self[keyPath: member]
             let message = "the real server removes the white space around \(field)"
-            if text != text.trimmed, api.isOnElseReport(.newExecutorsAreTrimmed, at: "/\(field)", message) {
+            if text != text.trimmed, api.meets(.newExecutorsAreTrimmed, at: "/\(field)", message) {
                 self[keyPath: member] = text.trimmed
             }
         }
@@ -77,8 +77,8 @@ struct ExecutorBody {
     func knownType(_ api: Scheduler0) throws -> ExecutorType {
         if let known = ExecutorType(rawValue: type) { return known }
         guard let meant = ExecutorType.allCases.first(where: { type.contains($0.rawValue) }),
-            api.isOnElseReport(
-                .anyExecutorType, when: .status(201), at: "/type", "the real server accepts the type \"\(type)\"")
+            api.meets(
+                .anyExecutorType, at: "/type", "the real server accepts the type \"\(type)\"")
         else { throw Problem.executorTypeInvalid }
         return meant
     }

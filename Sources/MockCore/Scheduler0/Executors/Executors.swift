@@ -16,7 +16,7 @@ enum Executors {
     private static func list(_ request: Request) throws -> HTTPResponse {
         let total = try request.liveCount("executors")
         let page = try page(request, total: total)
-        if total == 0, request.api.markTriggered(.emptyExecutorListIsShort) {
+        if total == 0, request.api.meets(.emptyExecutorListIsShort) {
             let offset: JSONObject = page.offset == 0 ? [:] : ["offset": .int(page.offset)]
             return .success(.object(JSONObject([(key: "limit", value: .int(page.limit))] + offset.members)))
         }
@@ -34,7 +34,7 @@ enum Executors {
             "total": .int(total), "offset": .int(page.offset), "limit": .int(page.limit), "executors": .array(items),
         ]
         let filled = all.filter { $0.value != 0 && $0.value != [] }
-        if filled.count < all.count { request.api.markTriggered(.emptyExecutorListIsShort) }
+        if filled.count < all.count { request.api.meets(.emptyExecutorListIsShort) }
         return HTTPResponse.success(.object(JSONObject(filled))).listing(rowsBy: rows.map(\.createdBy))
     }
 
@@ -57,8 +57,8 @@ enum Executors {
         if let stored, stored.deletedBy == nil { return .success(stored.members(request.api).json) }
         let realBehaviour = stored == nil ? "an executor with id 0 and empty values" : "the deleted executor in full"
         guard
-            request.api.isOnElseReport(
-                .unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(realBehaviour)")
+            request.api.meets(
+                .unknownExecutorIsZero, "the real server returns 200: \(realBehaviour)")
         else {
             throw Problem.executorUnknown(id)
         }
@@ -126,18 +126,9 @@ enum Executors {
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
-            if body.type.isEmpty {
-                try request.api.refuse(.executorUpdateNeedsType, .executorTypeInvalid, at: "/type")
-                // The real server does not get further, so its 200 must not be predicted as well.
-                if request.api.expects(.executorUpdateNeedsType), !request.has(.unknownExecutorIsZero) {
-                    throw Problem.executorUnknown(id)
-                }
-            }
-            if request.api.differences.hasNoted(.deletedExecutorsWork), !request.has(.unknownExecutorIsZero) {
-                throw Problem.executorUnknown(id)
-            }
+            if body.type.isEmpty { try request.api.refuse(.executorUpdateNeedsType, .executorTypeInvalid, at: "/type") }
             let realBehaviour = "the real server returns 200 with an executor of id 0, and changes nothing"
-            if request.api.isOnElseReport(.unknownExecutorIsZero, when: .status(200), realBehaviour) {
+            if request.api.meets(.unknownExecutorIsZero, realBehaviour) {
                 return .success(StoredExecutor.zero)
             }
             throw Problem.executorUnknown(id)
@@ -148,7 +139,7 @@ enum Executors {
             try RunWarnings(api: request.api, db: request.db).report(newURLOf: id)
         }
         let other = "the real server returns executor 1 instead of \(id)"
-        let answered = id != 1 && request.api.isOnElseReport(.executorUpdateAnswersFirst, other) ? 1 : id
+        let answered = id != 1 && request.api.meets(.executorUpdateAnswersFirst, other) ? 1 : id
         if id != 1 { request.api.quirkState.unreadUpdates[id, default: 0] += 1 }
         let result = try StoredExecutor.find(answered, account: request.accountID, in: request.db, evenDeleted: true)
         return .success(result?.members(request.api).json ?? StoredExecutor.zero)
@@ -177,7 +168,7 @@ enum Executors {
         if type == .local, body.command.isEmpty { try api.refuse(.executorUpdateClears, command, at: "/command") }
         if type == .local { keep(\.command, stored.command) }
         let isCleared = body.name.isEmpty && !stored.name.isEmpty
-        if isCleared, !api.isOnElseReport(.executorUpdateClears, at: "/name", "the real server clears the name") {
+        if isCleared, !api.meets(.executorUpdateClears, at: "/name", "the real server clears the name") {
             keep(\.name, stored.name)
         }
         try merged.checkAddress(of: type)

@@ -76,7 +76,7 @@ struct StoredExecutor {
             return nil
         }
         return found.deletedBy == nil
-            || request.api.isOnElseReport(.deletedExecutorsWork, when: .status(200), realBehaviour)
+            || request.api.meets(.deletedExecutorsWork, realBehaviour)
             ? found : nil
     }
 

@@ -20,7 +20,7 @@ enum TestInvocation {
         let age = try age(fields)
         let executionTime = try fields.date("executionTime", in: .utc) ?? request.now
         var job = try job(fields, request, executor: id)
-        let isBare = request.api.markTriggered(.testJobsAreBare)
+        let isBare = request.api.meets(.testJobsAreBare)
         if isBare { job.executorID = id }
         let past = age.map { (isBare ? request.now : executionTime) - $0 }
         job.dateCreated = past ?? request.now

@@ -112,7 +112,7 @@ extension Scheduler0 {
         else { return nil }
         // The real server still runs the handler after it has written the redirect.
         // Read in source: server-behaviour 2.6, row 4f.
-        guard response.status == 302, markTriggered(.followersAnswerTwice) else { return response }
+        guard response.status == 302, meets(.followersAnswerTwice) else { return response }
         return response.followed(by: AdmissionFault.notLeader)
     }
 }

@@ -23,7 +23,7 @@ struct JobChange {
         skipReturnedDates()
         date = fields.writtenDate("dateModified")?.instant
         let changesReadOnlyField = date != nil || (body.createdBy ?? stored.createdBy) != stored.createdBy
-        if changesReadOnlyField, !api.markTriggered(.updateStoresReadOnlyFields) {
+        if changesReadOnlyField, !api.meets(.updateStoresReadOnlyFields) {
             date = nil
             body.createdBy = nil
         }
@@ -31,7 +31,7 @@ struct JobChange {
 
     private mutating func skipZeroValues() {
         func keeps(_ name: String, _ value: Int64) -> Bool {
-            api.isOnElseReport(.updateSkipsZeroValues, at: "/\(name)", "on the real server \(name) stays \(value)")
+            api.meets(.updateSkipsZeroValues, at: "/\(name)", "on the real server \(name) stays \(value)")
         }
         if body.retryMax == 0, stored.retryMax != 0, keeps("retryMax", stored.retryMax) { body.retryMax = nil }
         guard body.timezone == nil, let offset = body.timezoneOffset, offset != stored.timezoneOffset else { return }

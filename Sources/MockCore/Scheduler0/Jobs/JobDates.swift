@@ -21,24 +21,21 @@ struct JobDates {
         guard text.hasSuffix("Z"), zone.offsetSeconds(at: instant) != 0 else { return date }
         if isSent { return try isCopy(instant) ? date.converted(to: zone) : readZulu(date, at: pointer) }
         let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
-        return api.differences.advising(advice) { readZulu(date, at: pointer) }
+        return api.advising(advice) { readZulu(date, at: pointer) }
     }
 
-    /// The instant that the real server makes of a date which `read` has returned. It differs if the mock only warns.
+    /// The instant that the real server compares with the present. It differs from `date` if the mock only warns of a Z.
     func onRealServer(_ date: WrittenDate, sentAs text: String?) throws -> Instant {
-        guard text?.hasSuffix("Z") == true, onlyWarnsOfZulu, !api.quirks.contains(.pastDatesRefused),
-            zone.offsetSeconds(at: date.instant) != 0, try !isCopy(date.instant)
+        guard text?.hasSuffix("Z") == true, api.expects(.zuluDatesAreLocal),
+            api.quirks.isDisjoint(with: [.zuluDatesAreLocal, .pastDatesRefused]), try !isCopy(date.instant)
         else { return date.instant }
         return date.readAsLocal(in: zone).instant
     }
 
-    private var onlyWarnsOfZulu: Bool { api.expects(.zuluDatesAreLocal) && !api.quirks.contains(.zuluDatesAreLocal) }
-
     /// Whether a date may end in `Z` only because the client has copied it from one of the mock's responses.
     private func isCopy(_ instant: Instant) throws -> Bool {
-        guard onlyWarnsOfZulu, api.expects(.datesKeepOffset), !api.quirks.contains(.datesKeepOffset) else {
-            return false
-        }
+        let quirks = [Quirk.zuluDatesAreLocal, .datesKeepOffset]
+        guard quirks.allSatisfy(api.expects), api.quirks.isDisjoint(with: quirks) else { return false }
         return try returned?.haveOffsetOnRealServer(instant) ?? false
     }
 
@@ -46,14 +43,14 @@ struct JobDates {
     func storedText(of date: WrittenDate?) -> String? {
         guard let date else { return nil }
         // Lists are sorted by the text under this quirk.
-        if !date.isPlain, api.markTriggered(.datesKeepOffset) { return date.text }
+        if !date.isPlain, api.meets(.datesKeepOffset) { return date.text }
         return date == WrittenDate(date.instant, in: zone) ? nil : date.text
     }
 
     private func readZulu(_ date: WrittenDate, at pointer: String) -> WrittenDate {
         let local = date.readAsLocal(in: zone)
         let message = "the real server reads \(date.instant) as local time: \(local.instant)"
-        if local.instant != date.instant, api.isOnElseReport(.zuluDatesAreLocal, at: pointer, message) {
+        if local.instant != date.instant, api.meets(.zuluDatesAreLocal, at: pointer, message) {
             return local
         }
         // The real server moves a date only once, so a later PUT must not report it again.

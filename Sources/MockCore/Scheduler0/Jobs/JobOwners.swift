@@ -25,7 +25,7 @@ struct JobOwners {
         let accepts = "the real server accepts the deleted executor \(id)"
         guard let executor,
             executor.deletedBy == nil
-                || request.api.isOnElseReport(.deletedOwnersAccepted, when: .status(200), at: "/executorId", accepts)
+                || request.api.meets(.deletedOwnersAccepted, at: "/executorId", accepts)
         else { throw Problem.jobUpdateExecutorForeign }
     }
 
@@ -44,7 +44,7 @@ struct JobOwners {
             if row.isDeleted { deleted.append(id) }
         }
         var accepts: String { "the real server accepts \(table) that were deleted: \(deleted)" }
-        guard deleted.isEmpty || request.api.isOnElseReport(.deletedOwnersAccepted, when: .status(202), accepts) else {
+        guard deleted.isEmpty || request.api.meets(.deletedOwnersAccepted, accepts) else {
             throw problem
         }
         return owners

@@ -22,16 +22,16 @@ struct JobReplacement {
     func check() throws {
         let (refusal, omitted) = (refusal, omittedFields)
         guard refusal != nil || !omitted.isEmpty else { return }
-        if api.markTriggered(.updateReplacesJob), let refusal { throw refusal }
         let effect =
             refusal.map { "returns 400: \($0.message)" }
             ?? "resets the job's \(omitted.joined(separator: ", ")), which the update omits"
         let sentence =
             "the hosted service probably \(effect) (inferred: the server's code did so before its public copy was patched)"
-        guard let reason = whyNoUpdateIsSafe else { return api.warn(.updateReplacesJob, sentence) }
-        api.differences.advising("No update is safe, because \(reason). Delete the job, or create a new one.") {
-            api.warn(.updateReplacesJob, sentence)
+        let advice = whyNoUpdateIsSafe.map { "No update is safe, because \($0). Delete the job, or create a new one." }
+        let isOn = api.advising(advice ?? Quirk.updateReplacesJob.facts.instead) {
+            api.meets(.updateReplacesJob, sentence)
         }
+        if isOn, let refusal { throw refusal }
     }
 
     /// Removes from the updated job what that server erases.

@@ -35,7 +35,7 @@ struct JobRules {
         do { return try check(body, SentFields(body: body, place: place, isNew: true)) } catch let problem as Problem {
             let skips = "the real server does not validate the jobs of the System account"
             guard account == Accounts.systemID,
-                api.isOnElseReport(.systemAccountUnchecked, when: .status(202), at: place, skips)
+                api.meets(.systemAccountUnchecked, at: place, skips)
             else { throw problem }
             return JobValues(unchecked: body)
         }
@@ -86,13 +86,11 @@ struct JobRules {
         if !isSent, RereadSpecs.needsOtherQuirks(text, than: api.quirks) { return }
         let spec = isSent ? try? api.quirks.cronSpec(text) : api.timetables.spec(text)
         let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).cronSpec(text)
-        let realServerAccepts = (try? Quirk.all.cronSpec(text)) != nil
+        let realServerAccepts = (try? Profile.server.quirks.cronSpec(text)) != nil
         let place = "\(sent.place)/spec"
         if isSent, realServerAccepts != (secondsFirst != nil) {
             let message = "spec `\(text)`: the real server \(realServerAccepts ? "accepts" : "rejects") this spelling"
-            let success = sent.isNew ? 202 : 200
-            let status = realServerAccepts ? success : 400
-            _ = api.isOnElseReport(.cronLibrarySyntax, when: .status(status), at: place, message)
+            api.meets(.cronLibrarySyntax, at: place, message)
         } else if isSent || sent.body.status != nil {
             let isOn = api.quirks.contains(.cronSecondsFirst)
             let documented = isOn ? try? api.quirks.without(.cronSecondsFirst).cronSpec(text) : spec
@@ -104,33 +102,40 @@ struct JobRules {
         let isDocumentedSyntax = (try? api.quirks.without(.cronLibrarySyntax).cronSpec(text)) != nil
         if isSent, isDocumentedSyntax != (spec != nil) {
             let message = "spec `\(text)`: the real server \(spec == nil ? "rejects" : "accepts") this spelling"
-            _ = api.isOnElseReport(.cronLibrarySyntax, when: .always, at: place, message)
+            api.meets(.cronLibrarySyntax, at: place, message)
         }
         if spec == nil { throw Problem.jobSpecInvalid(text) }
     }
 
     /// Reports a spec in a seed that the real server reads differently.
-    func report(seededSpec text: String) throws {
+    func report(seededSpec text: String) {
         let documented = try? api.quirks.without(.cronSecondsFirst).storedCronSpec(text)
         let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).storedCronSpec(text)
-        guard documented != secondsFirst, !api.markTriggered(.cronSecondsFirst) else { return }
-        try compare(text, documented, secondsFirst, at: "")
+        if documented != secondsFirst { report(text, documented, secondsFirst, at: "") }
     }
 
     private func compare(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) throws {
         if onRealServer == spec { return }
-        try api.differences.excusing(as: api.quirkState.promptSpecs.contains(text) ? .usual : nil) {
-            try report(text, spec, onRealServer, at: place)
+        // No client is to blame for a spec that the mock itself has suggested, or that only the real server can read.
+        if spec == nil || api.quirkState.promptSpecs.contains(text) {
+            return api.differences.amending({ $0.verdict = .warns }) { report(text, spec, onRealServer, at: place) }
         }
+        if onRealServer == nil, api.quirks.contains(.fiveFieldsRefused), api.expects(.cronSecondsFirst) {
+            try api.refuse(.fiveFieldsRefused, .jobSpecInvalid(text), at: place)
+        }
+        report(text, spec, onRealServer, at: place)
     }
 
-    private func report(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) throws {
-        guard let onRealServer else { return try api.refuse(.cronSecondsFirst, .jobSpecInvalid(text), at: place) }
+    private func report(_ text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?, at place: String) {
+        api.meets(.cronSecondsFirst, at: place, reading(of: text, spec, onRealServer))
+    }
+
+    private func reading(of text: String, _ spec: CronSpec?, _ onRealServer: CronSpec?) -> String {
+        guard let onRealServer else { return Problem.jobSpecInvalid(text).realBehaviour }
         let fields = zip(CronField.allCases, text.split(separator: " ")).map { "\($0.rawValue) \($1)" }
         let reading = "spec `\(text)`: the real server reads seconds first (\(fields.joined(separator: ", ")))"
         guard let often = onRealServer.runsADay, let spec, let oftenHere = spec.runsADay else {
-            _ = api.isOnElseReport(.cronSecondsFirst, when: .status(202), at: place, "\(reading) and accepts it")
-            return
+            return "\(reading) and accepts it"
         }
         var times: String {
             guard spec.matchesEveryDay, onRealServer.matchesEveryDay else {
@@ -139,9 +144,7 @@ struct JobRules {
             return often == oftenHere ? "at other times" : "\(often) times a day, not \(oftenHere)"
         }
         let same = fields.count == 5 ? "; `0 \(text)` is the same in both" : ""
-        // No response shows the wrong times, so they are a finding even where they are reproduced.
-        api.markTriggered(.cronSecondsFirst)
-        api.warn(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
+        return "\(reading) and would run it \(times)\(same)"
     }
 
     /// Describes both readings of a spec that skips days, for which a count of runs a day would mislead.
@@ -164,36 +167,26 @@ struct JobRules {
         }
     }
 
+    /// A date that is past only on the world's clock is accepted with a warning, because a test that has moved that
+    /// clock ahead may still compute its dates from the real one.
     private func refusePast(_ date: Instant, _ problem: Problem, _ name: String, _ sent: SentFields) throws {
         let clock = api.engine.clock
-        let quirk = Quirk.pastDatesRefused
         let pointer = "\(sent.place)/\(name)"
-        // Only a client of the API has read a clock before its request.
-        let isOfClient = returnedDates != nil
+        // A client has read its clock before the request, so that instant has passed when the request arrives.
         let isPresent = date == clock.now || (clock.wall - .minutes(1)...clock.wall).contains(date)
-        if isOfClient, isPresent, api.options.respondsLikeProduction {
-            return try api.refuse(quirk, problem, at: pointer)
+        if returnedDates != nil && isPresent || date < min(clock.now, clock.wall) {
+            return try api.refuse(.pastDatesRefused, problem, at: pointer)
         }
-        guard date < clock.now else {
-            guard date == clock.now, isOfClient else { return }
-            let cause = "\(name) is the present instant, which has passed when a request arrives"
-            return api.warn(quirk, at: pointer, "\(cause), so the real server returns 400")
-        }
-        // A date that is past only because the world's clock is ahead was probably computed from the wall clock.
-        guard date >= clock.wall else { return try api.refuse(quirk, problem, at: pointer) }
+        guard date < clock.now, api.expects(.pastDatesRefused) else { return }
         let cause = "the two clocks differ: the date is past for the world but not for the wall clock"
         let advice =
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
             + "follow_clock() in a running application, or sync_time=True in pytest."
         api.shared.hints.append("\(cause). \(advice)")
-        if !api.options.acceptsDatesOfWallClock, api.markTriggered(quirk) { throw problem }
-        api.differences.note(quirk.name, .status(problem.status)) {
-            Difference(
-                name: quirk.name, pointer: pointer,
-                sentence: "\(cause) (\(name) is \(date); the world is at \(clock.now)), "
-                    + "and the real server rejects past dates",
-                instead: advice)
-        }
+        let sentence =
+            "\(cause) (\(name) is \(date); the world is at \(clock.now)), and the real server rejects past dates"
+        api.differences.note(
+            Difference(name: Quirk.pastDatesRefused.name, pointer: pointer, sentence: sentence, instead: advice))
     }
 
     // MARK: Retries and status
@@ -202,8 +195,7 @@ struct JobRules {
     private func check(retryMax: Int64, _ sent: SentFields) throws -> Int64 {
         if retryMax < 0, sent.body.retryMax != nil {
             let stores = "the real server stores the retryMax \(retryMax)"
-            let success = Differences.Condition.status(sent.isNew ? 202 : 200)
-            guard api.isOnElseReport(.negativeRetriesAccepted, when: success, at: "\(sent.place)/retryMax", stores)
+            guard api.meets(.negativeRetriesAccepted, at: "\(sent.place)/retryMax", stores)
             else { throw Problem.jobRetryMaxNegative }
         }
         if retryMax > 3, !features.contains(.retryMaxByFive), sent.body.retryMax != nil {

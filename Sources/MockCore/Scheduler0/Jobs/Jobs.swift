@@ -30,7 +30,7 @@ enum Jobs {
             let missing = try request.db.count(
                 "SELECT COUNT(*) FROM jobs WHERE +account_id = ? AND date_deleted IS NULL \(condition) AND \(isNew)",
                 SQLArguments(owners))
-            if missing > 0 { request.api.markTriggered(.newJobsAreUnlisted) }
+            if missing > 0 { request.api.meets(.newJobsAreUnlisted) }
             total -= missing
             condition += " AND NOT \(isNew)"
         }
@@ -63,7 +63,7 @@ enum Jobs {
         if let other = try OtherJobs(request: request).find(id) { return .success(other) }
         let still = "the real server still returns the deleted job"
         return .success(
-            try find(id, request, deleted: .deletedJobsReadable, .status(200), still).json(request.api.quirks))
+            try find(id, request, deleted: .deletedJobsReadable, still).json(request.api.quirks))
     }
 
     // MARK: Create
@@ -139,15 +139,15 @@ enum Jobs {
     /// The update is partial: omitted fields keep their values. Documented: product decisions, Jobs.
     private static func update(_ request: Request) throws -> HTTPResponse {
         let json = try request.json(emptySecond: "unexpected end of JSON input")
-        if json.isNull { try request.api.breakOff(.nullBreaksOff) }
+        if json.isNull { try request.api.refuse(.nullBreaksOff, .noAnswer) }
         let body = try StrictDecoding(api: request.api).body(ofJob: json)
         let id = try request.pathID()
         guard let modifiedBy = body.modifiedBy else { throw Problem.fieldRequired("modifiedBy") }
         if let other = try OtherJobs(request: request).find(id) { return .success(other) }
         let back = "the real server updates and restores the deleted job"
-        let stored = try find(id, request, deleted: .deletedJobsComeBack, .status(200), back)
+        let stored = try find(id, request, deleted: .deletedJobsComeBack, back)
         if try isDeletedByFault(id, request),
-            !request.api.isOnElseReport(.deletedJobsComeBack, when: .status(200), back)
+            !request.api.meets(.deletedJobsComeBack, back)
         {
             // The error is returned, because throwing it would roll the deletion back.
             return request.api.response(to: .jobUnknown)
@@ -172,7 +172,7 @@ enum Jobs {
         try RunWarnings(api: request.api, db: request.db).report(changeOf: stored, to: updated)
         let planner = Planner(api: request.api, db: request.db)
         if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
-            _ = request.api.isOnElseReport(.localJobsLogFirstRun, Executions.localJobDifference)
+            request.api.meets(.localJobsLogFirstRun, Executions.localJobDifference)
             if try !planner.isLocal(executor: values.executorID) { try planner.leftLocalExecutor(job: id) }
         }
         try planner.planChanged(job: id, throughAPI: request.isSubjectToFaults)
@@ -207,7 +207,7 @@ enum Jobs {
         guard try StoredProject.find(project, request) != nil else { throw Problem.jobUpdateProjectUnknown }
         let stays = "on the real server the job stays in project \(stored.projectID)"
         let moves =
-            project != stored.projectID && !request.api.isOnElseReport(.updateNeedsProject, at: "/projectId", stays)
+            project != stored.projectID && !request.api.meets(.updateNeedsProject, at: "/projectId", stays)
         return moves ? project : stored.projectID
     }
 
@@ -233,7 +233,7 @@ enum Jobs {
         let deletedBy = try request.signature("deletedBy")
         if try OtherJobs(request: request).delete(id) { return .noContent }
         let again = "the real server returns 204 for a job that is already deleted"
-        let job = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
+        let job = try find(id, request, deleted: .deletedJobsReadable, again)
         if job.dateDeleted == nil {
             try RunWarnings(api: request.api, db: request.db).report(deletionOf: id)
             try noteStop(of: id, request)
@@ -276,11 +276,10 @@ enum Jobs {
     /// Finds a job, including a deleted one if the quirk is on. `realBehaviour` describes what the real server does
     /// with that.
     private static func find(
-        _ id: Int64, _ request: Request, deleted quirk: Quirk, _ condition: Differences.Condition,
-        _ realBehaviour: String
+        _ id: Int64, _ request: Request, deleted quirk: Quirk, _ realBehaviour: String
     ) throws -> StoredJob {
         let found = try StoredJob.find(id, account: request.accountID, in: request.db, evenDeleted: true)
-        guard let found, found.dateDeleted == nil || request.api.isOnElseReport(quirk, when: condition, realBehaviour)
+        guard let found, found.dateDeleted == nil || request.api.meets(quirk, realBehaviour)
         else {
             throw Problem.jobUnknown
         }

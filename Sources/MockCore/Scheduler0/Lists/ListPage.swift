@@ -38,8 +38,8 @@ struct ListPage {
             return try ListPage(request, plural: plural, columns: columns, index: index)
         } catch let problem as Problem {
             guard total == 0, let limit = Int64(request.call.query("limit") ?? "10"),
-                request.api.isOnElseReport(
-                    .emptyListUnchecked, when: .status(200), "the real server does not check the query of an empty list"
+                request.api.meets(
+                    .emptyListUnchecked, "the real server does not check the query of an empty list"
                 )
             else { throw problem }
             return ListPage(limit: limit, offset: try Self.offset(request))
@@ -71,7 +71,7 @@ struct ListPage {
         guard direction == "DESC" else { return documented }
         // The real server's clock moves between two requests, unlike a frozen one, so only the jobs of a batch tie.
         let isFromClock = column == "date_created" || column == "expires_at"
-        guard ofJobs || !isFromClock, request.api.markTriggered(.tiesByAscendingId) else { return documented }
+        guard ofJobs || !isFromClock, request.api.meets(.tiesByAscendingId) else { return documented }
         return isFromClock ? "\(key) DESC, COALESCE(batch_id, id) DESC, id" : "\(key) DESC, id"
     }
 

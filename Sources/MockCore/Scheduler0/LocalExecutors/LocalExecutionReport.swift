@@ -26,7 +26,7 @@ struct LocalExecutionReport {
         state = try fields.int("state") ?? 0
         guard
             ExecutionState(rawValue: state) != nil
-                || api.isOnElseReport(.anyReportState, when: .status(200), "the real server accepts the state \(state)")
+                || api.meets(.anyReportState, "the real server accepts the state \(state)")
         else { throw Problem.reportStateInvalid(state) }
         executionVersion = try fields.uint("executionVersion") ?? 0
         jobQueueVersion = try fields.uint("jobQueueVersion") ?? 0
@@ -41,7 +41,7 @@ struct LocalExecutionReport {
 
     private static func text(_ sent: String?, _ api: Scheduler0) -> String? {
         guard let date = sent.flatMap(WrittenDate.init), !date.isPlain else { return nil }
-        return api.markTriggered(.datesKeepOffset) ? date.text : nil
+        return api.meets(.datesKeepOffset) ? date.text : nil
     }
 
     /// An invalid time is treated as unset, as on the real server, which reads it with Go's layout for RFC 3339.
@@ -50,7 +50,7 @@ struct LocalExecutionReport {
         let instant = try? Fields.date(GoTime.normalized(text), field: "time", in: .utc)
         if (try? GoTime.validate(text)) != nil { return instant }
         let message = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
-        return api.isOnElseReport(.reportTimesNeedOffset, at: pointer, message) ? nil : instant
+        return api.meets(.reportTimesNeedOffset, at: pointer, message) ? nil : instant
     }
 
     var isComplete: Bool { jobID != 0 && !uniqueID.isEmpty }

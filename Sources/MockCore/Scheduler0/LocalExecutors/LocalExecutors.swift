@@ -27,7 +27,7 @@ enum LocalExecutors {
     private static func withoutIgnored(_ fields: Fields, _ api: Scheduler0) throws -> Fields {
         let message = "the real server ignores the description and the tags of a registration, whatever their type"
         guard (try? (fields.string("description"), fields.strings("tags"))) == nil,
-            api.isOnElseReport(.strictJobDecoding, when: .status(201), message)
+            api.meets(.strictJobDecoding, message)
         else { return fields }
         let used = fields.object.filter { !["description", "tags"].contains($0.key.lowercased()) }
         return try Fields(.object(JSONObject(used)), structName: fields.structName)
@@ -65,20 +65,20 @@ enum LocalExecutors {
         guard total > active.count else { return active }
         let api = request.api
         if api.quirks.contains(.pullListsInactiveJobs) {
-            api.report(.pullListsInactiveJobs, "the real server also lists inactive and ended jobs")
+            api.meets(.pullListsInactiveJobs, "the real server also lists inactive and ended jobs")
             return try jobs("? IS NOT NULL")
         }
         let inactive = try api.quirkState.reportedJobs.isEmpty ? [] : jobs("status <> 'active' AND ? IS NOT NULL")
         // Skipping inactive jobs does not help with these, because they are active on the real server.
         let reported = inactive.filter { api.quirkState.reportedJobs.contains($0.id) }
         if let job = reported.first {
-            api.differences.advising(Quirk.reportedJobsStayActive.facts.instead) {
-                api.report(.pullListsInactiveJobs, "the real server lists the reported job \(job.id) again, as active")
+            _ = api.advising(Quirk.reportedJobsStayActive.facts.instead) {
+                api.meets(.pullListsInactiveJobs, "the real server lists the reported job \(job.id) again, as active")
             }
         }
         if case let others = Int(total) - active.count - reported.count, others > 0 {
             let noun = others == 1 ? "job" : "jobs"
-            api.report(.pullListsInactiveJobs, "the real server also lists \(others) inactive or ended \(noun)")
+            api.meets(.pullListsInactiveJobs, "the real server also lists \(others) inactive or ended \(noun)")
         }
         return active
     }

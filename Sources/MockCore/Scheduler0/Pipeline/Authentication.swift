@@ -30,9 +30,7 @@ struct Authentication {
         let found = entry.credential
         guard found.dateDeleted == nil, serves(found) else { return nil }
         let still = "the real server still accepts an archived credential"
-        // The nightly clean-up archives expired credentials, and the real server still rejects those as expired.
-        let realStatus = found.hasExpired(at: now) ? Problem.credentialExpired.status : 200
-        if found.archived, !api.isOnElseReport(.archivedAuthenticates, when: .status(realStatus), still) {
+        if found.archived, !api.meets(.archivedAuthenticates, still) {
             throw Problem.credentialArchived
         }
         if found.hasExpired(at: now) { throw Problem.credentialExpired }
@@ -46,9 +44,9 @@ struct Authentication {
         if named == credential.accountID { return true }
         guard named == 0 || credential.scopes.contains(.admin) else { return false }
         let advice = named == 0 ? "Always send X-Account-ID." : "Use the operator login for other accounts."
-        return !api.differences.advising(advice) {
-            api.isOnElseReport(
-                .accountHeaderEverywhere, when: .status(401),
+        return !api.advising(advice) {
+            api.meets(
+                .accountHeaderEverywhere,
                 "the real server returns 401 for \(call.method) \(operation.pathTemplate), because it accepts this key "
                     + "only with X-Account-ID: \(credential.accountID)")
         }

@@ -2,14 +2,14 @@ import WireJSON
 
 extension Differences {
     /// Marks the quirks of unset dates that show in a response. Many rules write such dates, so they are found here.
-    func markUnsetDates(in response: HTTPResponse, of quirks: Set<Quirk>) {
+    func markUnsetDates(in response: HTTPResponse) {
         guard case .json(let body) = response.body else { return }
         let unset = JSON.string(WrittenDate.unset)
-        if quirks.contains(.zeroDates), body.hasField(where: { $1 == unset }) { markTriggered(.zeroDates, of: quirks) }
+        if quirks.contains(.zeroDates), body.hasField(where: { $1 == unset }) { meets(.zeroDates) }
         if quirks.contains(.lastExecutionUnset),
             body.hasField(where: { $0 == "lastExecutionDate" && ($1 == unset || $1.isNull) })
         {
-            markTriggered(.lastExecutionUnset, of: quirks)
+            meets(.lastExecutionUnset)
         }
     }
 }

@@ -61,20 +61,13 @@ extension Scheduler0 {
                 }
                 do {
                     return try route.writes ? write(route, request) : route.handler(request).result
-                } catch let problem as Problem {
-                    let status = problem.response(under: quirks).status
-                    confirmDifferences(of: sent, route, parameters, refusedWith: status, db)
-                    throw problem
                 } catch let error as DatabaseError where error.cause == .missingReference {
                     guard request.account?.exists == false else { throw error }
                     throw Problem.ownerMissing(in: route.operation.id)
                 }
             }
         } catch let problem as Problem {
-            if let realServerError = problem.realServerError {
-                let message = "the real server returns \(realServerError.status): \(realServerError.message)"
-                _ = isOnElseReport(realServerError.quirk, when: .status(realServerError.status), message)
-            }
+            if let quirk = problem.realServerError?.quirk { meets(quirk, problem.realBehaviour) }
             var response = self.response(to: problem)
             response.notes.hint = problem.advice.flatMap { hint($0, sent.call) }
             return .response(response)
@@ -82,19 +75,6 @@ extension Scheduler0 {
             let message = (error as? DatabaseError)?.storageProblem ?? "internal error: \(Self.summary(of: error))"
             return engine.result(ofFailure: error, .failure(.string(message), status: 500))
         }
-    }
-
-    /// Drops the predicted statuses if the real server would reject the request with the same status. A different
-    /// message alone is not a difference. If it would reject it with another, no success may be predicted.
-    private func confirmDifferences(
-        of sent: APIRequest, _ route: Route, _ parameters: [String: String], refusedWith status: Int, _ db: Database
-    ) {
-        guard differences.predictsStatus(otherThan: status) else { return }
-        let real = errorStatusOnRealServer(db) { standIn in
-            let admission = try standIn.admit(sent, route: route, parameters: parameters, db: db)
-            if case .admitted(let request) = admission { _ = try route.handler(request) }
-        }
-        if let real { differences.dropPredictedStatuses { real == status || $0 < 400 } }
     }
 
     private enum Admission {
@@ -140,8 +120,8 @@ extension Scheduler0 {
                 return try without(.accountHeaderInvalid)
             }
             let message = "the real server treats the unknown account \(id) as an empty one, in which writes fail"
-            guard isOnElseReport(.unknownAccountsUnchecked, when: .status(route.writes ? 500 : 200), message) else {
-                throw route.handlerReadsAccount && markTriggered(.missingAccountIsServerError)
+            guard meets(.unknownAccountsUnchecked, message) else {
+                throw route.handlerReadsAccount && meets(.missingAccountIsServerError)
                     ? Problem.accountMissing : .accountHeaderInvalid
             }
             return AccountContext(id: id, apiLevel: nil, exists: false)

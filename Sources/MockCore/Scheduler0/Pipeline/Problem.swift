@@ -50,6 +50,12 @@ struct Problem: Error, Equatable {
 }
 
 extension Problem {
+    /// Describes this error as the real server's response.
+    var realBehaviour: String {
+        if self == .noAnswer { return "the real server closes the connection without a response" }
+        return "the real server returns \(realServerError?.status ?? status): \(realServerError?.message ?? message)"
+    }
+
     func response(under quirks: Set<Quirk>) -> HTTPResponse {
         if self == .noAnswer { return .silence }
         if let allowed {

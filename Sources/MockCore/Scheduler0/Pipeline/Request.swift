@@ -55,8 +55,8 @@ extension Request {
     var streamedBody: Result<JSON, JSONError>? {
         guard case .failure(let error)? = body, error.message.hasSuffix("after top-level value"),
             let first = try? JSON.parse(Array(call.body.prefix(error.offset - 1))),
-            api.isOnElseReport(
-                .trailingTextIgnored, when: .status(200), "the real server ignores the text after the JSON")
+            api.meets(
+                .trailingTextIgnored, "the real server ignores the text after the JSON")
         else { return body }
         return .success(first)
     }
@@ -67,10 +67,8 @@ extension Request {
             try db.count("SELECT COUNT(*) FROM \(table) WHERE id = ? AND account_id = ?", [id, accountID]) > 0
         guard wasDeleted, api.expects(.deletingTwiceSucceeds) else { throw problem }
         let message = "the real server returns 204 for \(table) that are already deleted"
-        if api.isOnElseReport(.deletingTwiceSucceeds, when: .status(204), message) { return .noContent }
-        // The real server's error for an unknown row must not be predicted as well.
-        let usesRealError = problem.realServerError.map { has($0.quirk) } ?? false
-        throw usesRealError ? problem : Problem(problem.status, problem.message)
+        if api.meets(.deletingTwiceSucceeds, message) { return .noContent }
+        throw problem
     }
 
     func fields(_ structName: String, emptySecond: String? = nil) throws -> Fields {
@@ -92,7 +90,7 @@ extension Request {
     func changedID(_ fields: Fields) throws -> Int64 {
         let id = try pathID()
         guard let named = try? fields.uint("id"), named != 0, named != id,
-            api.isOnElseReport(
+            api.meets(
                 .bodyIdWins, at: "/id", "the real server updates ID \(named) from the body, not \(id) from the path")
         else { return id }
         return named

@@ -1,62 +1,33 @@
 extension Scheduler0 {
-    /// Returns whether the quirk is on, and otherwise notes a difference. `realBehaviour` describes what the real
-    /// server would do. Call it only where the quirk would change the outcome. For a difference in format alone, use
-    /// `markTriggered` or `quirks`.
-    func isOnElseReport(
-        _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
-        _ realBehaviour: @autoclosure () -> String
-    ) -> Bool {
-        differences.isOnElseReport(quirk, of: quirks, when: condition, at: pointer, realBehaviour)
-    }
-
-    /// Returns whether the quirk is on, and if so records that it was triggered. Call it only where the quirk changes
-    /// the outcome. Unlike `isOnElseReport`, it reports no difference.
+    /// Returns whether the quirk is on, and notes that it was met. Call it only where the quirk changes the outcome.
+    /// The quirk's row decides whether that fails a test or warns. `realBehaviour` says what the real server does here.
     @discardableResult
-    func markTriggered(_ quirk: Quirk) -> Bool { differences.markTriggered(quirk, of: quirks) }
-
-    /// Notes a difference if the quirk is off, for a rule that is applied elsewhere or later.
-    func report(_ quirk: Quirk, _ realBehaviour: @autoclosure () -> String) {
-        _ = isOnElseReport(quirk, realBehaviour())
+    func meets(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: @autoclosure () -> String) -> Bool {
+        differences.meets(quirk, at: pointer, realBehaviour)
     }
 
-    /// Reports what the real server will do later, or what no profile reproduces, unless the quirk was disabled by name.
-    func warn(_ quirk: Quirk, at pointer: String = "", _ realBehaviour: String) {
-        let isOn = quirks.contains(quirk) && !quirk.isWarningOnly
-        if isOn, [.harms, .harmsAboveFirstLevel].contains(quirk.treatment), differences.standing(of: quirk) == .grave {
-            return differences.note(quirk, as: .reproducedHarm, when: .taken, at: pointer) { realBehaviour }
-        }
-        let isReproduced = isOn && quirk.treatment == .reproduced
-        differences.note(quirk, isReproduced: isReproduced, when: .taken, at: pointer) { realBehaviour }
-    }
+    /// The same call for a quirk that is silent, or of which an earlier step has warned.
+    @discardableResult
+    func meets(_ quirk: Quirk) -> Bool { differences.meets(quirk) }
 
-    /// Whether the user's server is taken to have the quirk, which is so unless it was disabled by name.
-    func expects(_ quirk: Quirk) -> Bool { differences.switches[quirk.name] != false }
-
-    /// Builds the error response, and records the quirks that change its format as triggered.
-    func response(to problem: Problem) -> HTTPResponse {
-        if problem.allowed != nil { markTriggered(.noAllowHeader) }
-        if problem.realServerBody != nil { markTriggered(.errorObjects) }
-        if problem.second != nil { markTriggered(.doubleBody) }
-        return problem.response(under: quirks)
-    }
-
-    /// Under the quirk, closes the connection without a response. Otherwise it reports a difference and returns.
-    func breakOff(_ quirk: Quirk, at pointer: String = "") throws {
-        if isOnElseReport(quirk, when: .always, at: pointer, "the real server closes the connection without a response")
-        {
-            throw Problem.noAnswer
-        }
-    }
-
-    /// Under the quirk, throws the real server's error. So does a world with `likeProduction`, if the request would
-    /// otherwise fail the test. In any other case it notes a difference and returns.
+    /// Meets the quirk, and throws the real server's error if it is on.
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
-        let status = problem.realServerError?.status ?? problem.status
-        let message = "the real server returns \(status): \(problem.message)"
-        let isGrave = options.respondsLikeProduction && expects(quirk) && differences.standing(of: quirk) == .grave
-        let active = isGrave ? [quirk] : quirks
-        if differences.isOnElseReport(quirk, of: active, when: .status(status), at: pointer, { message }) {
-            throw problem
-        }
+        if meets(quirk, at: pointer, problem.realBehaviour) { throw problem }
+    }
+
+    /// Whether the user's server is taken to have the quirk, which is so unless it was switched off by name.
+    func expects(_ quirk: Quirk) -> Bool { differences.expects(quirk) }
+
+    /// Runs `body`, and gives the quirks that it meets this advice in place of their own.
+    func advising<Value>(_ advice: String, _ body: () throws -> Value) rethrows -> Value {
+        try differences.amending({ $0.instead = advice }, body)
+    }
+
+    /// Builds the error response, and meets the quirks that change its format.
+    func response(to problem: Problem) -> HTTPResponse {
+        if problem.allowed != nil { meets(.noAllowHeader) }
+        if problem.realServerBody != nil { meets(.errorObjects) }
+        if problem.second != nil { meets(.doubleBody) }
+        return problem.response(under: quirks)
     }
 }

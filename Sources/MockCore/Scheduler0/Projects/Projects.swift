@@ -88,7 +88,7 @@ enum Projects {
     private static func fields(_ request: Request) throws -> Fields {
         do {
             let json = try request.json()
-            if json.isNull { try request.api.breakOff(.nullBreaksOff) }
+            if json.isNull { try request.api.refuse(.nullBreaksOff, .noAnswer) }
             let fields = try Fields(json, structName: "Project")
             // A field of the wrong type is a decoding error, too. Measured: observed 1 (M6).
             let names =

@@ -63,7 +63,7 @@ struct StoredProject {
     /// Observed: observed 6 (R5).
     func response(_ api: Scheduler0, to sent: Fields? = nil) -> JSON {
         let stored = json(api.quirks)
-        guard api.markTriggered(.projectsLoseAuthors), var fields = stored.objectValue else { return stored }
+        guard api.meets(.projectsLoseAuthors), var fields = stored.objectValue else { return stored }
         let authors = ["createdBy", "modifiedBy", "deletedBy"]
         for name in authors + ["dateModified"] { fields[name] = .none }
         sent?.echo(texts: authors, dates: ["dateModified"], into: &fields)

@@ -72,7 +72,7 @@ enum PromptLog {
         }
         if let search = call.query("search")?.trimmed, !search.isEmpty {
             // Observed: observed 9 (F8). Like SQLite's LIKE, LOWER knows only the case of ASCII letters.
-            let fold = request.api.markTriggered(.promptSearchIgnoresCase) ? "LOWER" : ""
+            let fold = request.api.meets(.promptSearchIgnoresCase) ? "LOWER" : ""
             condition += " AND (INSTR(\(fold)(prompt), \(fold)(?)) > 0 OR INSTR(\(fold)(output), \(fold)(?)) > 0)"
             arguments += [search, search]
         }

@@ -39,14 +39,14 @@ struct PromptPipeline {
         try quota.check(request)
         let isBroke = try isPlatforms && PlatformCredits(ofAccount: request.accountID, request).balance == 0
         let errorResponse = "the account has no platform AI credits left: the real server returns 402"
-        if isBroke, request.api.isOnElseReport(.platformModelsCost, when: .status(402), errorResponse) {
+        if isBroke, request.api.meets(.platformModelsCost, errorResponse) {
             throw Problem.creditsExhausted
         }
         let costs = !request.has(.promptsCostNoToken)
         if request.fault(.credits) != nil { throw Problem.creditsExhausted }
         if try tokens() <= 0 {
             let message = "a prompt costs no token on the real server"
-            _ = isBroke || request.api.isOnElseReport(.promptsCostNoToken, when: .status(200), message)
+            _ = isBroke || request.api.meets(.promptsCostNoToken, message)
             if costs { throw try Problem.tokensExhausted(account: request.accountID) }
         }
         if let problem { throw problem }
@@ -94,14 +94,13 @@ struct PromptPipeline {
 
     private var classifiesFirst: Bool {
         let isUnderAI = request.operation.id != Prompts.oldOperation
-        return request.apiLevel == .v1_2
-            || isUnderAI && request.assumesLevel && request.api.options.assumesNewAI
+        return request.apiLevel == .v1_2 || isUnderAI && request.assumesLevel
     }
 
     private var isPlatforms: Bool { models.first?.provider == "platform" }
     /// The provider that responses and the log name. Observed: observed 9 (F8).
     private var provider: String {
-        isPlatforms && request.api.markTriggered(.platformIsBedrock) ? "bedrock" : models.first?.provider ?? ""
+        isPlatforms && request.api.meets(.platformIsBedrock) ? "bedrock" : models.first?.provider ?? ""
     }
     private var model: String { models.first?.model ?? "" }
 
@@ -112,14 +111,14 @@ struct PromptPipeline {
         let api = request.api
         if body.prompt.trimmed.isEmpty {
             let message = "the real server returns 500 for a blank prompt"
-            return api.isOnElseReport(.blankPromptsPass, when: .status(500), at: "/prompt", message)
+            return api.meets(.blankPromptsPass, at: "/prompt", message)
                 ? .promptBlank : .promptRequired
         }
         let (inMock, onRealServer) = (body.sizeProblem(inBytes: false), body.sizeProblem(inBytes: true))
         if inMock == onRealServer { return inMock }
         let message =
             onRealServer.map { "the real server counts bytes: \($0.message)" } ?? "the real server accepts this size"
-        return api.isOnElseReport(.promptLimitsInBytes, when: .status(onRealServer == nil ? 200 : 500), message)
+        return api.meets(.promptLimitsInBytes, message)
             ? onRealServer : inMock
     }
 
@@ -127,7 +126,7 @@ struct PromptPipeline {
     private func comesLast(_ problem: Problem) -> Bool {
         if quota.remaining == 0 {
             let message = "the real server checks the quota first and returns 429"
-            _ = request.api.isOnElseReport(.promptSizesLast, when: .status(429), message)
+            request.api.meets(.promptSizesLast, message)
         }
         return request.has(.promptSizesLast)
     }
@@ -138,12 +137,11 @@ struct PromptPipeline {
         guard !classifiesFirst, request.operation.id != Prompts.oldOperation else { return }
         let classified = PromptEngine.classified(body.prompt)
         guard classified.decision != "allow" else { return }
-        request.api.differences.note(Difference.apiLevel, .status(422)) {
+        request.api.differences.note(
             Difference(
                 name: Difference.apiLevel, pointer: "/prompt",
                 sentence: "the real server classifies the prompt first and may return 422: \(classified.reason)",
-                instead: "Use --api-level 1.2, which every client of this route needs.")
-        }
+                instead: "Use --api-level 1.2, which every client of this route needs."))
     }
 
     /// Returns the time in the request's `X-Mock-Now` header, or else the world's time.

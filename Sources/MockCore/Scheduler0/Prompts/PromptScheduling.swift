@@ -25,7 +25,7 @@ enum PromptScheduling {
                 return response
             } catch let problem as Problem {
                 let message = "the real server counts the failed prompt and keeps any project created for it"
-                guard request.api.isOnElseReport(.failedSchedulesCount, when: .always, message) else { throw problem }
+                guard request.api.meets(.failedSchedulesCount, message) else { throw problem }
                 return problem.response(under: request.api.quirks)
             }
         }
@@ -155,7 +155,7 @@ enum PromptScheduling {
         // The usual advice is about a spec and dates, which this caller did not write, so it gets other advice.
         let advice =
             "Use POST /ai/prompt, and create the job yourself, with `0 ` before its spec and a startDate that matches it."
-        return try request.api.differences.advising(advice) {
+        return try request.api.advising(advice) {
             let values = try JobRules(api: request.api, account: request.accountID, request.db).check(new: body)
             return try Jobs.insert(values, account: request.accountID, api: request.api, db: request.db)
         }

@@ -42,7 +42,7 @@ enum Prompts {
         let passes = "the real server's classifier accepts a blank prompt"
         if prompt.isEmpty { throw Problem.promptRequired }
         if prompt.trimmed.isEmpty,
-            !request.api.isOnElseReport(.blankPromptsPass, when: .status(200), at: "/prompt", passes)
+            !request.api.meets(.blankPromptsPass, at: "/prompt", passes)
         {
             throw Problem.promptRequired
         }

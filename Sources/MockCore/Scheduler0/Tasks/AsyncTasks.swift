@@ -16,7 +16,7 @@ enum AsyncTasks {
         guard var task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
-        if task.service == createJob { request.api.markTriggered(.tasksEchoJobs) }
+        if task.service == createJob { request.api.meets(.tasksEchoJobs) }
         if task.state.hasEnded, request.now >= (task.dateModified ?? task.dateCreated) + .seconds(1) {
             request.api.quirkState.taskEvents[task.id] = nil
         }
@@ -33,7 +33,7 @@ enum AsyncTasks {
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
-            request.api.markTriggered(.taskEventsFirst)
+            request.api.meets(.taskEventsFirst)
             if state == .success { reveal(task, request) }
             return HTTPResponse.success(task.event(state))
         }
@@ -64,7 +64,7 @@ enum AsyncTasks {
         guard isOwn || task.accountID == Accounts.systemID && request.caller.mayNameAnyAccount else { return false }
         if task.service == createJob || account == Accounts.systemID { return true }
         let hides = "the real server returns 404, because the task belongs to account 1"
-        return !request.api.isOnElseReport(.backupsBelongToSystem, when: .status(404), hides) || isOwn
+        return !request.api.meets(.backupsBelongToSystem, hides) || isOwn
     }
 
     /// Stores a task and returns its request ID. A task with an `output` is stored as already completed.

@@ -120,11 +120,8 @@ struct TaskQueue {
         let now = api.quirks.contains(.lastExecutionUnset) ? now : nil
         var batch: Int64?
         let output = try zip(jobs.indices, sent).map { index, sent in
-            let job = try api.differences.concerning("/\(index)/") {
-                let job = try Jobs.insert(jobs[index], account: account, batch: batch, api: api, db: db)
-                if job.status == .active { try ScheduleWarnings(api: api).report(endOf: job, db) }
-                return job
-            }
+            let job = try Jobs.insert(jobs[index], account: account, batch: batch, api: api, db: db)
+            if job.status == .active { try ScheduleWarnings(api: api).report(endOf: job, db) }
             batch = batch ?? job.id
             guard api.quirks.contains(.tasksEchoJobs) else { return job.json(api.quirks, lastExecution: now) }
             return try JobEcho(of: sent, api.quirks).json(job, lastExecution: now)

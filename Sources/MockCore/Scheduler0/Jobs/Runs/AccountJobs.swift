@@ -18,7 +18,7 @@ struct AccountJobs {
             WHERE account_id = ? AND date_deleted IS NULL ORDER BY jobs.id
             """, [account], StoredJob.init)
         try CrashWarnings(api: api, db: db).report(featureThreeFor: jobs)
-        let requeues = !jobs.isEmpty && api.markTriggered(.featureThreeRequeuesJobs)
+        let requeues = !jobs.isEmpty && api.meets(.featureThreeRequeuesJobs)
         if requeues { for job in jobs { try markAsChangedBySystem(job.id) } }
         try db.run("UPDATE jobs SET status = 'active' WHERE account_id = ? AND date_deleted IS NULL", [account])
         for job in jobs {
@@ -39,12 +39,12 @@ struct AccountJobs {
         let endsWithOutcome = old.runAt == nil && old.lastRun != nil
         // A job that has missed no run would not have stopped yet on the real server.
         if endsWithOutcome, let last = old.lastRun, planner.timetable(of: job).following(last, now: last) != next {
-            api.report(
+            api.meets(
                 .featureThreeRequeuesJobs,
                 "the real server sends the next run of job \(job.id) with a lastExecutionDateTime in year 1")
         }
         if job.status == .inactive, let (quirk, first) = planner.firstRunOnRealServer(of: job), first != next {
-            api.report(
+            api.meets(
                 quirk,
                 "the real server makes up the first run of job \(job.id) at \(first), unless you delete the job first")
         }

@@ -23,7 +23,7 @@ struct CrashWarnings {
         let running = try jobs.filter { try !hasEnded($0) && runs.runInProgress(of: $0.id) != nil }
         guard let job = running.first(where: \.spec.isEmpty) ?? running.first else { return }
         let effect = job.spec.isEmpty ? "then crashes" : "its next two runs can share one lastExecutionDateTime"
-        api.warn(
+        api.meets(
             .runningJobsAreRequeued,
             "job \(job.id) is being called or retried, so the real server calls it twice, and \(effect)")
     }
@@ -35,9 +35,9 @@ struct CrashWarnings {
         else { return }
         let crash = "the real server crashes at every start once the finished one-time job \(old.id) is active again"
         if old.lastRun != nil {
-            api.warn(.finishedJobsCrashServer, crash)
+            api.meets(.finishedJobsCrashServer, crash)
         } else if try wasLoadedAsFinished(old) {
-            api.warn(.finishedJobsCrashServer, "\(crash); it counts as finished, since it is inactive and has started")
+            api.meets(.finishedJobsCrashServer, "\(crash); it counts as finished, since it is inactive and has started")
         }
     }
 

@@ -53,7 +53,7 @@ enum Housekeeping: String, CaseIterable {
 
     /// Read in source: server-behaviour 6.6 (nextResetDate, limits of 7.4).
     private static func resetCount(account: Int64, at now: Instant, api: Scheduler0, db: Database) throws {
-        if api.markTriggered(.executionsNeverRenewed) {
+        if api.meets(.executionsNeverRenewed) {
             return try Timers(engine: api.engine, db: db).clear(monthlyReset.rawValue, subject: account)
         }
         let quota = Quota(api: api, db: db)

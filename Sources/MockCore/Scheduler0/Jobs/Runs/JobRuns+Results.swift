@@ -26,14 +26,14 @@ extension JobRuns {
     private func charge(_ run: Run<Job>) throws {
         guard !run.isManual, run.job.executorType != .local else { return }
         if try ledger.take(account: run.job.accountID) { return }
-        api.markTriggered(.quotaCheckedAfterAttempt)
+        api.meets(.quotaCheckedAfterAttempt)
         dropped.insert(run.jobID)
     }
 
     /// A local executor's runs are logged with its reports.
     func planned(_ next: Instant, after run: Run<Job>) throws {
         guard run.job.executorType != .local else { return }
-        if let end = run.job.end, next > end { api.markTriggered(.runsAfterEndDate) }
+        if let end = run.job.end, next > end { api.meets(.runsAfterEndDate) }
         let needsTexts = rules.logsOffsets && (run.job.timezone != "UTC" || run.runAt == run.job.start)
         try ExecutionLog(engine: api.engine, db: db).scheduled(
             job: run.jobID, project: run.job.projectID, account: run.job.accountID, due: next, previous: run.runAt,
@@ -46,7 +46,7 @@ extension JobRuns {
     func retire(_ run: Run<Job>) throws {
         if run.job.executorType == .local {
             // A one-time job stays active, and so can be pulled, until its run is reported.
-            if run.job.spec.isEmpty || api.markTriggered(.reportedJobsStayActive) { return }
+            if run.job.spec.isEmpty || api.meets(.reportedJobsStayActive) { return }
         } else if run.job.isActive, !rules.runsAfterEnd {
             try reportRunAfterEnd(run)
         }
@@ -54,7 +54,7 @@ extension JobRuns {
         if isRewritten { try attempts.restoreJob(of: run) }
         guard run.job.isActive || isRewritten else { return }
         try JobEnds(api: api, db: db).end(job: run.jobID, recursUntil: run.job.spec.isEmpty ? nil : run.job.end)
-        guard api.markTriggered(.finishingSetsDateModified) else { return }
+        guard api.meets(.finishingSetsDateModified) else { return }
         try db.run(
             "UPDATE jobs SET date_modified = ? WHERE id = ? AND date_modified IS NULL",
             [api.engine.clock.now, run.jobID])

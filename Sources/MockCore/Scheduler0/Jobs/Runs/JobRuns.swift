@@ -190,7 +190,7 @@ final class JobRuns: JobSource {
     }
 
     func willShare(_ runs: inout [Run<Job>]) throws {
-        if api.markTriggered(.tiesByAscendingId) { runs.sort { $0.jobID < $1.jobID } }
+        if api.meets(.tiesByAscendingId) { runs.sort { $0.jobID < $1.jobID } }
         if rules.storesAttempts { try attempts.share(runs) }
     }
 
@@ -199,7 +199,7 @@ final class JobRuns: JobSource {
     private func call(_ run: Run<Job>) throws -> Attempt {
         guard let executor = run.job.executorID else { return .ends(.success, after: .zero) }
         guard let type = run.job.executorType else {
-            _ = api.isOnElseReport(
+            api.meets(
                 .deletedExecutorsWork, "the real server still runs the jobs of deleted executor \(executor)")
             return fail(run, because: "executor \(executor) was deleted")
         }
@@ -220,7 +220,7 @@ final class JobRuns: JobSource {
         let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
         if !isHeld { api.workerNotices.noteMissedRun(of: executor, during: api.engine.advance) }
         let message = "the real server logs no failure for a run that no local executor pulled"
-        if isHeld || api.isOnElseReport(.noLeases, message) { return .handedOver }
+        if isHeld || api.meets(.noLeases, message) { return .handedOver }
         return fail(run, because: Leases.failureReason(executor: executor))
     }
 
@@ -239,7 +239,7 @@ final class JobRuns: JobSource {
         guard let executor = runs[0].job.executorID,
             var stored = try findExecutor(executor, of: runs[0])
         else { throw Problem.executorUnknown(runs[0].job.executorID ?? 0) }
-        if stored.deletedBy != nil { api.markTriggered(.deletedExecutorsWork) }
+        if stored.deletedBy != nil { api.meets(.deletedExecutorsWork) }
         if let kept = keptAttempt(of: runs[0]) {
             stored.webhookURL = kept.webhookURL
             stored.webhookMethod = kept.webhookMethod

@@ -59,11 +59,11 @@ struct Planner {
     private func keeps(_ queued: Instant, of job: StoredJob, next: Instant?) throws -> Bool {
         guard let next else {
             guard job.endDate != nil else { return false }
-            if try isLocal(executor: job.executorID) { return api.markTriggered(.reportedJobsStayActive) }
+            if try isLocal(executor: job.executorID) { return api.meets(.reportedJobsStayActive) }
             return try RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: queued)
         }
         var message: String { "on the real server the next run stays at \(queued), and does not move to \(next)" }
-        return next != queued && api.isOnElseReport(.plannedRunStays, message)
+        return next != queued && api.meets(.plannedRunStays, message)
     }
 
     /// Whether an active job without a queued run stays as it is.
@@ -71,7 +71,7 @@ struct Planner {
         guard let next else {
             guard !timetable(of: job).isImpossible else { return false }
             if !api.quirks.contains(.idleJobsStayIdle), lateRun(of: job) != nil { return false }
-            return api.isOnElseReport(.idleJobsStayIdle, "on the real server the job stays active without a next run")
+            return api.meets(.idleJobsStayIdle, "on the real server the job stays active without a next run")
         }
         // A job that stopped during its last call, and has missed no run since, is still in the real server's queue.
         if !api.quirks.contains(.idleJobsStayIdle), !job.spec.isEmpty, let last = old.lastRun,
@@ -81,9 +81,9 @@ struct Planner {
             return false
         }
         // A worker runs the active jobs of its pull, whatever the real server's queue has.
-        if try isLocal(executor: job.executorID) { return api.markTriggered(.idleJobsStayIdle) }
+        if try isLocal(executor: job.executorID) { return api.meets(.idleJobsStayIdle) }
         let message = "the real server does not run the job again: it left the queue while it was inactive"
-        return api.isOnElseReport(.idleJobsStayIdle, message)
+        return api.meets(.idleJobsStayIdle, message)
     }
 
     /// The real server drops a local executor's job from its queue when it is due. Observed: observed 7 (J14).
@@ -92,7 +92,7 @@ struct Planner {
         let plans = try db.count(
             "SELECT COUNT(*) FROM executions WHERE job_id = ? AND version = ? AND unique_id IS NULL", [id, old.version])
         let message = "the real server does not run the job again: it left the queue while its executor was local"
-        guard plans == 0, api.isOnElseReport(.idleJobsStayIdle, message) else { return }
+        guard plans == 0, api.meets(.idleJobsStayIdle, message) else { return }
         try schedules.change(job: id, next: nil, version: old.version)
     }
 
@@ -101,14 +101,14 @@ struct Planner {
         let next = firstRun(of: job, isNew: !isLoaded)
         reportDifferences(of: job, next: next)
         if job.startDate == nil, job.lastRun == nil, job.status != .active || next == now {
-            _ = api.isOnElseReport(
+            api.meets(
                 .firstRunAtOnce, "the real server sets startDate to the creation time and runs the job then")
         }
         try schedules.add(job: job.id, next: next)
         guard let next else { return try endIfOver(job) }
         try note(job, next: next, version: 1, evenLocal: api.quirks.contains(.localJobsLogFirstRun))
         if api.quirks.contains(.localJobsLogFirstRun), try isLocal(executor: job.executorID) {
-            api.markTriggered(.localJobsLogFirstRun)
+            api.meets(.localJobsLogFirstRun)
         }
         return job
     }
@@ -116,15 +116,12 @@ struct Planner {
     /// Reports how the real server would schedule a new or changed job differently.
     private func reportDifferences(of job: StoredJob, next: Instant?, ofFirstRun: Bool = true) {
         guard job.status == .active else { return }
-        // The times below are not the real server's if that moves the job's dates.
-        if ofFirstRun, job.startDate == nil || !api.differences.hasNoted(.zuluDatesAreLocal),
-            let (quirk, onRealServer) = firstRunOnRealServer(of: job)
-        {
+        if ofFirstRun, let (quirk, onRealServer) = firstRunOnRealServer(of: job) {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var inMock: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
             if onRealServer != documented, onRealServer == next || !api.quirks.contains(quirk) {
                 let other = api.quirks.contains(quirk) ? "although by its spec" : "here"
-                _ = api.isOnElseReport(
+                api.meets(
                     quirk, "the real server runs the job first at \(onRealServer), \(other) \(inMock)")
             }
         }
@@ -156,9 +153,8 @@ struct Planner {
         if let start = job.startDate, start >= now { return true }
         guard isNew else { return (try? schedules.find(job: job.id))?.runAt == job.startDate ?? job.dateCreated }
         // A past start that only the documentation allows has the documented meaning.
-        if job.startDate == nil { return true }
-        if api.options.acceptsDatesOfWallClock { return false }
-        return api.quirks.contains(.pastDatesRefused) || !api.expects(.pastDatesRefused)
+        guard let start = job.startDate, api.expects(.pastDatesRefused) else { return true }
+        return api.quirks.contains(.pastDatesRefused) && start < api.engine.clock.wall
     }
 
     private func documentedRun(of job: StoredJob) -> Instant? {

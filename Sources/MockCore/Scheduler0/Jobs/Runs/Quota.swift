@@ -30,7 +30,7 @@ struct Quota {
         let retrying = api.quirks.contains(.retriesOfRetries) ? try schedules.retrying() : []
         if try retrying.contains(where: { try StoredJob.find($0, account: account, in: db, evenDeleted: true) != nil })
         {
-            api.report(.quotaCheckedAfterAttempt, "the real server counts an attempt only after its last retry")
+            api.meets(.quotaCheckedAfterAttempt, "the real server counts an attempt only after its last retry")
         }
         api.quirkState.fewerExecutions.reportCount(api, account: account, left: try remaining(account: account))
     }
@@ -147,9 +147,9 @@ struct RealQuotaDeficit {
     /// Reports a difference if the real server would return another execution count for this account.
     func reportCount(_ api: Scheduler0, account: Int64, left: Int64) {
         let message = "the real server has a different execution count for account \(account)"
-        if retryPayers.contains(account) { api.report(.attemptsArePaid, message) }
+        if retryPayers.contains(account) { api.meets(.attemptsArePaid, message) }
         guard let fewer = counts[account], fewer.count < 0 || fewer.count > 0 && left > 0 else { return }
-        api.report(fewer.because, message)
+        api.meets(fewer.because, message)
     }
 
     func report(_ api: Scheduler0, account: Int64, left: Int64) {
@@ -157,10 +157,10 @@ struct RealQuotaDeficit {
             "account \(account) would have no executions left on the real server, and its jobs would stop"
         }
         if retryPayers.contains(account), left <= (api.quirks.contains(.quotaCheckedAfterAttempt) ? 0 : 1) {
-            api.report(.attemptsArePaid, message)
+            api.meets(.attemptsArePaid, message)
         }
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
-        api.report(fewer.because, message)
+        api.meets(fewer.because, message)
     }
 }
 

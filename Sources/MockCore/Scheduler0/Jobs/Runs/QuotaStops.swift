@@ -26,7 +26,7 @@ struct QuotaStops {
         try owned.deactivate(remaining, markingAll: api.quirks.contains(.quotaCheckedAfterAttempt))
         guard !jobs.isEmpty else { return }
         if jobs.contains(where: { $0.end.map { $0 > now } ?? true }) {
-            api.report(
+            api.meets(
                 .quotaCheckedAfterAttempt,
                 "the real server makes one more attempt before it can stop the jobs of account \(account)")
         }

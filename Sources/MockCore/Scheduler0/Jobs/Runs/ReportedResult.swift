@@ -22,7 +22,7 @@ struct ReportedResult {
         if report.lastExecution == nil, api.engine.awaitedRuns.contains(where: { $0.job == job.id }) { return }
         try schedules.recordRun(job: job.id, at: time, state: outcome.rawValue)
         guard job.spec.isEmpty else { return }
-        if !api.markTriggered(.reportedJobsStayActive) {
+        if !api.meets(.reportedJobsStayActive) {
             try JobEnds(api: api, db: db).end(job: job.id, recursUntil: nil)
         }
         try planner.unplan(job: job.id)

@@ -51,7 +51,7 @@ extension JobRuns {
         let real = Retries(run, retryMax: retryMax, stored: attempts.current(run))
         if rules.retriesAttempts {
             if retryMax > 0, run.attempt == 0, try !isOfContractSuite(run) {
-                api.report(.retriesOfRetries, real.difference(hasEnded: hasEnded(run.job)))
+                api.meets(.retriesOfRetries, real.difference(hasEnded: hasEnded(run.job)))
             }
             guard real.endsAttempt else { return Retries.pause }
             guard real.hasAnotherAttempt, !(rules.runsAfterEnd && hasEnded(run.job)) else { return nil }
@@ -67,7 +67,7 @@ extension JobRuns {
         guard isRetried else { return nil }
         // Even the first retry differs, in its time or in what is logged.
         if run.attempt == 0, try !isOfContractSuite(run) {
-            api.report(.retriesOfRetries, real.difference(hasEnded: hasEnded(run.job)))
+            api.meets(.retriesOfRetries, real.difference(hasEnded: hasEnded(run.job)))
         }
         if !run.job.isActive, !real.endsAttempt { RunWarnings(api: api, db: db).reportRetries(of: run.jobID) }
         return Retries.pause
@@ -83,7 +83,7 @@ extension JobRuns {
 
     /// Returns whether retries count against the quota.
     private func chargeRetry(of run: Run<Job>) throws -> Bool {
-        guard api.markTriggered(.attemptsArePaid) else { return false }
+        guard api.meets(.attemptsArePaid) else { return false }
         api.quirkState.fewerExecutions.addPaidRetry(account: run.job.accountID)
         if !rules.chargesAfterAttempt { _ = try ledger.take(account: run.job.accountID) }
         return true

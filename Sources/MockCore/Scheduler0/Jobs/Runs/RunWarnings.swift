@@ -16,7 +16,7 @@ struct RunWarnings {
             try standing.withdraw(.runsAfterEndDate, of: job)
         }
         standing.give(.runsAfterEndDate, .init(sentence: sentence, deadline: run), of: job)
-        return api.markTriggered(.runsAfterEndDate)
+        return api.meets(.runsAfterEndDate)
     }
 
     func report(changeOf old: StoredJob, to new: StoredJob) throws {
@@ -26,14 +26,14 @@ struct RunWarnings {
         if awaitsRetry(run), changesRequest || new.status == .inactive { reportRetries(of: old.id) }
         if isLastRun(spec: old.spec, end: old.endDate) {
             guard changesRequest || changesTimes else { return }
-            api.report(
+            api.meets(
                 .finishedJobsAreRewritten, "the real server undoes this change when the last run of job \(old.id) ends")
         } else if changesTimes, new.status == .active {
             let times = [old, new].map {
                 Planner(api: api, db: db).timetable(of: $0).following(run.runAt, now: api.engine.clock.now)
             }
             guard let stays = times[0], stays != times[1] else { return }
-            api.report(.plannedRunStays, "on the real server the next run stays at \(stays)")
+            api.meets(.plannedRunStays, "on the real server the next run stays at \(stays)")
         }
     }
 
@@ -42,7 +42,7 @@ struct RunWarnings {
             new.endDate.map({ $0 > end }) ?? true,
             try !Planner(api: api, db: db).isLocal(executor: new.executorID)
         else { return }
-        api.report(
+        api.meets(
             .idleJobsStayIdle,
             "job \(old.id) left the real server's queue at its end, so an update does not make it run again")
     }
@@ -51,7 +51,7 @@ struct RunWarnings {
         guard let run = try runInProgress(of: job) else { return }
         if awaitsRetry(run) { reportRetries(of: job) }
         guard isLastRun(spec: run.job.spec, end: run.job.end) else { return }
-        api.report(
+        api.meets(
             .finishedJobsAreRewritten,
             "the real server brings the deleted job \(job) back, inactive, when its last run ends")
     }
@@ -66,7 +66,7 @@ struct RunWarnings {
     }
 
     func reportRetries(of job: Int64) {
-        api.report(.attemptsKeepTheirRequest, "the real server still retries job \(job), with its old body and URL")
+        api.meets(.attemptsKeepTheirRequest, "the real server still retries job \(job), with its old body and URL")
     }
 
     private var schedules: Schedules { Schedules(engine: api.engine, db: db, source: JobRuns.number) }

@@ -16,20 +16,23 @@ struct ScheduleWarnings {
         let zone = timetable.zone
         func local(_ instant: Instant) -> String { instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant)) }
         let stall = "once the real server searches for the next run, the jobs of every account stop"
-        if spec.isImpossible { return api.warn(.endlessCronSearch, "spec `\(spec)` never matches: \(stall)") }
+        if spec.isImpossible {
+            api.meets(.endlessCronSearch, "spec `\(spec)` never matches: \(stall)")
+            return
+        }
         if let run = spec.firstUnreachableRun(during: start...end, in: zone) {
             let gap = "spec `\(spec)` has no match for over five years before \(local(run))"
-            api.warn(.endlessCronSearch, "\(gap): \(stall)")
+            api.meets(.endlessCronSearch, "\(gap): \(stall)")
             if run <= timetable.end ?? run {
-                _ = api.isOnElseReport(.cronSearchFiveYears, "\(gap): the real server never finds that run")
+                api.meets(.cronSearchFiveYears, "\(gap): the real server never finds that run")
             }
         }
         if let run = spec.firstRepeatedRun(during: start...end, in: zone) {
             let message = "the real server also runs `\(spec)` at \(local(run)), after the clocks go back in \(zone)"
-            _ = api.isOnElseReport(.repeatedHourRunsTwice, message)
+            api.meets(.repeatedHourRunsTwice, message)
         }
         if let change = spec.firstUnusualClockChange(during: start...end, in: zone) {
-            api.warn(
+            api.meets(
                 .unusualClockChanges,
                 "the real server may lose or add runs when the clocks change in \(zone), next at \(local(change))")
         }
@@ -46,7 +49,6 @@ struct ScheduleWarnings {
         // An end beyond the horizon stands for "never". The other quirks change the runs, and have their own warning.
         guard let end = job.endDate, end < api.engine.clock.now + Self.horizon,
             !job.createdBy.hasPrefix(JobRuns.suitesAuthor),
-            ![.zuluDatesAreLocal, .cronSecondsFirst, .idleJobsStayIdle].contains(where: api.differences.hasNoted),
             let late = planner.lateRun(of: job), try !planner.isLocal(executor: job.executorID)
         else { return }
         try RunWarnings(api: api, db: db).report(runOf: job.id, afterEndAt: late)

@@ -16,7 +16,7 @@ struct StandingWarnings {
 
     /// A job that has a warning of this quirk keeps it, with its deadline.
     func give(_ quirk: Quirk, _ warning: Warning, of job: Int64) {
-        api.warn(quirk, warning.sentence)
+        api.meets(quirk, warning.sentence)
         guard api.quirkState.warnedJobs[quirk]?[job] == nil else { return }
         api.quirkState.warnedJobs[quirk, default: [:]][job] = warning
     }
@@ -36,7 +36,7 @@ struct StandingWarnings {
     static func restate(in api: Scheduler0) {
         for (quirk, warnings) in api.quirkState.warnedJobs.sorted(by: { $0.key.name < $1.key.name })
         where !api.differences.entries.contains(where: { $0.difference.name == quirk.name }) {
-            if let newest = warnings.max(by: { $0.key < $1.key }) { api.warn(quirk, newest.value.sentence) }
+            if let newest = warnings.max(by: { $0.key < $1.key }) { api.meets(quirk, newest.value.sentence) }
         }
     }
 

@@ -99,7 +99,7 @@ final class TimetableCache {
     /// Whether the text is a spec that no quirk would reject or read differently.
     func isPortable(_ text: String) -> Bool {
         if portable.contains(text) { return true }
-        guard let documented = try? CronSpec(parsing: text), (try? Quirk.all.cronSpec(text)) != nil,
+        guard let documented = try? CronSpec(parsing: text), (try? Profile.server.quirks.cronSpec(text)) != nil,
             documented == (try? Set([Quirk.cronSecondsFirst]).cronSpec(text))
         else { return false }
         if portable.count >= Self.maxEntries { portable.removeAll() }

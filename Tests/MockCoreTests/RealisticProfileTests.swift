@@ -4,8 +4,8 @@ import WireJSON
 
 @testable import MockCore
 
-/// The setting `likeProduction`, which the test packages and `exec` choose.
-@Suite struct LikeProductionTests {
+/// The default profile of the test packages and of `exec`.
+@Suite struct RealisticProfileTests {
     private static let job: JSONObject = [
         "projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "spec": "0 0 9 * * *",
         "startDate": "2026-01-01T09:00:00Z",
@@ -13,7 +13,7 @@ import WireJSON
 
     private func world(_ change: (inout WorldOptions) -> Void = { _ in }) throws -> TestWorld {
         try TestWorld {
-            ($0.profile, $0.assumesLevel, $0.deliveries, $0.likeProduction) = (.realistic, true, .simulated, true)
+            ($0.deliveries, $0.isForTests) = (.simulated, true)
             change(&$0)
         }
     }
@@ -25,53 +25,41 @@ import WireJSON
         return test.call("POST", "/jobs", [.object(job)])
     }
 
-    private func standings(_ test: TestWorld, of quirk: Quirk) -> [Difference.Standing] {
-        test.world.shared.differences.takeNews().map(\.difference).filter { $0.name == quirk.name }.map(\.standing)
-    }
-
-    @Test(arguments: Quirk.allCases.filter { [.refusedInProduction, .reproducedInTests].contains($0.treatment) })
-    func onlyATestAboveTheFirstLevelGetsProductionsResult(_ quirk: Quirk) throws {
-        func outcome(_ change: (inout WorldOptions) -> Void) throws -> String {
-            try world {
-                // The scenarios read each task once.
-                $0.quirks = ["task-events-first": false]
-                change(&$0)
-            }.meet(quirk)
-        }
-        let documented = try outcome { $0.likeProduction = nil }
-        let real = try outcome { ($0.likeProduction, $0.quirks[quirk.name]) = (nil, true) }
-        #expect(try outcome { _ in } == real && real != documented)
-        #expect(try outcome { $0.quirks[quirk.name] = false } == documented)
-        #expect(try outcome { $0.apiLevel = .v1_0 } == documented)
-        #expect(try outcome { $0.profile = .documented } != real)
+    @Test(arguments: Quirk.allCases.filter { $0.facts.reproduced == .from(.realistic) })
+    func theLenientProfileWarnsOfWhatThisOneRefuses(_ quirk: Quirk) throws {
+        // The scenarios read each task once.
+        let lenient = try world { ($0.profile, $0.quirks) = (.lenient, ["task-events-first": false]) }
+        let realistic = try world { $0.quirks = ["task-events-first": false] }
+        #expect(try lenient.meet(quirk) != realistic.meet(quirk))
+        #expect(lenient.differences.contains(quirk.warnedAs.name) == quirk.facts.isReported)
     }
 
     /// The world is at the start of 2026, and the real clock is a year later.
     @Test(
         arguments: [
-            (["startDate": "2025-12-31T00:00:00Z"], .pastDatesRefused, 400, .announced),
-            (["startDate": "2026-01-01T00:00:00Z"], .pastDatesRefused, 400, .announced),
-            (["startDate": "2027-01-01T00:00:00Z"], .pastDatesRefused, 400, .announced),
-            (["startDate": "2026-12-31T23:59:01Z"], .pastDatesRefused, 400, .announced),
+            (["startDate": "2025-12-31T00:00:00Z"], .pastDatesRefused, 400, "warns"),
+            (["startDate": "2026-01-01T00:00:00Z"], .pastDatesRefused, 400, "warns"),
+            (["startDate": "2027-01-01T00:00:00Z"], .pastDatesRefused, 400, "warns"),
+            (["startDate": "2026-12-31T23:59:01Z"], .pastDatesRefused, 400, "warns"),
             (["startDate": "2026-12-31T23:58:00Z"], .pastDatesRefused, 202, nil),
             (["startDate": "2027-01-01T00:00:05Z"], .pastDatesRefused, 202, nil),
-            (["retryMax": 5], .retryMaxThree, 400, .announced),
-            (["spec": "0 9 * * MON"], .cronSecondsFirst, 400, .announced),
-            (["spec": "0 9 * * *"], .cronSecondsFirst, 202, .grave),
-            (["startDate": .null], .firstRunAtOnce, 202, .announced),
-        ] as [(JSONObject, Quirk, Int, Difference.Standing?)])
-    func aNewJob(changes: JSONObject, quirk: Quirk, status: Int, standing: Difference.Standing?) throws {
+            (["retryMax": 5], .retryMaxThree, 400, "warns"),
+            (["spec": "0 9 * * MON"], .fiveFieldsRefused, 400, "warns"),
+            (["spec": "0 9 * * *"], .cronSecondsFirst, 202, "fails"),
+            (["startDate": .null], .firstRunAtOnce, 202, "warns"),
+        ] as [(JSONObject, Quirk, Int, String?)])
+    func aNewJob(changes: JSONObject, quirk: Quirk, status: Int, verdict: String?) throws {
         let test = try world()
         test.wall = try #require(Instant(rfc3339: "2027-01-01T00:00:00Z"))
         #expect(post(changes, to: test).status == status)
-        #expect(standings(test, of: quirk) == [standing].compactMap(\.self))
+        #expect(test.verdicts(of: quirk) == [verdict].compactMap(\.self))
     }
 
     @Test func aDateThatIsPastOnlyForTheWorldWarnsAndCountsAsStarted() throws {
         let test = try world()
         try test.advance(by: "P10D")
         #expect(post(["startDate": "2026-01-05T09:00:00Z"], to: test).status == 202)
-        #expect(standings(test, of: .pastDatesRefused) == [.usual])
+        #expect(test.verdicts(of: .pastDatesRefused) == ["warns"])
         #expect(test.explain(1, count: 1)["next"] == ["2026-01-11T09:00:00Z"])
     }
 
@@ -85,7 +73,7 @@ import WireJSON
         let test = try world()
         let body: JSON = ["prompt": "Please send the report every Monday at 9am.", "createdBy": "me"]
         #expect(test.call("POST", "/ai/schedule", body).status == 201)
-        #expect(standings(test, of: .cronSecondsFirst) == [.grave])
+        #expect(test.verdicts(of: .cronSecondsFirst) == ["fails"])
         #expect(test.warning("cron-seconds-first")?["instead"]?.stringValue?.contains("`0 ` before") == true)
     }
 
@@ -118,14 +106,16 @@ import WireJSON
         let page = test.call("GET", "/jobs").data
         #expect(page["jobs"]?.arrayValue?.count == listed && page["total"]?.intValue == Int64(listed))
         #expect(test.call("GET", "/jobs").data["total"] == all)
-        #expect(standings(test, of: .newJobsAreUnlisted) == [])
+        #expect(test.verdicts(of: .newJobsAreUnlisted) == [])
     }
 
-    @Test func aStateFromServeLeavesTheSettingOn() throws {
-        let state = try world { $0.likeProduction = nil }.control("GET", "state").json
-        let test = try world { $0.likeProduction = nil }
-        _ = test.control("PUT", "settings", ["likeProduction": true])
-        #expect(test.control("PUT", "state", state).status == 204)
-        #expect(post(["retryMax": 5], to: test).status == 400)
+    @Test func theProfileDecidesAtTheFirstLevelToo() throws {
+        let test = try world { ($0.profile, $0.apiLevel) = (.realistic, .v1_0) }
+        #expect(post(["startDate": "2020-01-01T00:00:00Z"], to: test).status == 400)
+    }
+
+    @Test func readingEmptyAISettingsIsNoFinding() throws {
+        let test = try world()
+        #expect(test.call("GET", "/ai/settings").status == 200 && test.verdicts(of: .settingsWithoutModel) == [])
     }
 }
