@@ -1,4 +1,5 @@
 // `node --import scheduler0-mock/clock`: in local development, `Date` has the time of a running mock's world.
+import { subscribe } from "node:diagnostics_channel";
 import { writeSync } from "node:fs";
 import process from "node:process";
 import { Follower } from "./following.js";
@@ -27,6 +28,9 @@ function say(problem) {
     : `this process follows the clock of ${url}`;
   if (text !== said) writeSync(2, `scheduler0-mock: ${(said = text).replace(/\p{C}/gu, "?")}\n`);
 }
+
+// Node writes this header by the real clock, and a browser judges a cookie's expiry by it.
+subscribe("http.server.request.start", ({ response }) => response.setHeader("Date", new Date().toUTCString()));
 
 // The application starts when it has the world's time, or has been told why not.
 await new Promise((resolve) => {

@@ -2,6 +2,7 @@
 
 import subprocess
 import threading
+from datetime import datetime, timedelta
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from playwright.sync_api import expect
@@ -102,6 +103,27 @@ class DebuggingTests(InBrowser):
         expect(page.locator("#jobs .job")).to_have_count(1)
         page.get_by_role("button", name="Redo", exact=True).click()
         expect(page.locator("#jobs .job")).to_have_count(2)
+
+    def test_a_running_clock_runs_on_after_two_moves_which_can_be_undone(self):
+        self.world.call("PUT", "clock", {"mode": "real"})
+        page = self.live()
+        for _ in range(2):
+            with page.expect_response("**/clock/advance?undoable*"):
+                page.click("[data-move=P1D]")
+            expect(page.locator("#mode")).to_have_value("running")
+        self.world.call("POST", "clock/undo")
+        soon = datetime.fromisoformat(self.world.call("GET", "clock")["now"]) + timedelta(days=1, seconds=5)
+        self.world.call("POST", "jobs", {"data": "by itself", "startDate": soon.isoformat()})
+        expect(page.locator("#jobs .job")).to_have_count(2)
+        page.click("[data-move=P1D]")
+        expect(page.locator("#list .line").first).to_contain_text("by itself", timeout=20_000)
+        undo = page.get_by_role("button", name="Undo", exact=True)
+        with page.expect_response("**/clock/undo"):
+            undo.click()
+        expect(page.locator("#say")).to_contain_text("Back at")
+        undo.click()
+        page.get_by_role("button", name="Undo everything").click()
+        expect(page.locator("#mode")).to_have_value("real")
 
     def test_undo_takes_back_a_reset(self):
         page = self.live()

@@ -18,7 +18,9 @@ package struct ActiveDeliveries {
     private var outbox: [Delivery] = []
     /// Deliveries that begin while others are under way belong to the next round. This is the present one.
     private var round = (number: 0, lastID: Delivery.ID(0), unsettled: 0)
-    package static let maximumRounds = 1_000
+    /// The deliveries that have completed after the first `freeRounds`. Those rounds may be of any size.
+    private var chained = 0
+    private static let (freeRounds, longestChain) = (3, 1_000)
     package private(set) var lastID: Delivery.ID = 0
 
     package mutating func nextID() -> Delivery.ID {
@@ -45,7 +47,7 @@ package struct ActiveDeliveries {
     package var awaitsOutcomes: Bool { unsettled > 0 }
 
     /// Whether the receivers keep causing new deliveries, so that a frozen clock would never leave its instant.
-    package var isEndless: Bool { round.number > Self.maximumRounds }
+    package var isEndless: Bool { chained > Self.longestChain }
 
     package func awaits(_ id: Delivery.ID) -> Bool { underWay[id] != nil }
 
@@ -70,6 +72,7 @@ package struct ActiveDeliveries {
         guard let active = underWay[id], active.outcome == nil else { return false }
         underWay[id]?.outcome = outcome
         unsettled -= 1
+        chained = round.number > Self.freeRounds && isFrozen && unsettled > 0 ? chained + 1 : 0
         if id <= round.lastID { round.unsettled -= 1 }
         if round.unsettled == 0 { round = (isFrozen && unsettled > 0 ? round.number + 1 : 0, lastID, unsettled) }
         return true

@@ -8,11 +8,14 @@ package struct Advance {
     /// The number of consecutive steps that failed with a database error.
     package var failures = 0
     /// Whether a backup was restored during the advance, which then ends at the restored clock's time.
-    var isSuperseded = false
+    package internal(set) var isSuperseded = false
     /// Whether the clock stays at each run of a local executor until its result is reported.
     package var waitsForWorkers = false
     /// The executors that did not report in time. This advance does not wait for them again.
     package var timedOutExecutors: Set<Int64> = []
+    /// If this is set, the clock runs on afterwards. The real time that the advance has taken counts too, so that
+    /// a replay gives the same times.
+    package var runsOn: (rate: Int64, since: Instant)?
 
     package init(from: Instant, target: Instant) { (self.from, self.target) = (from, target) }
 }

@@ -122,7 +122,7 @@ package final class Engine {
     }
 
     package func setClock(_ mode: WorldClock.Mode, _ db: Database) throws {
-        try db.run("DELETE FROM world WHERE name = 'clock_rate'")
+        try db.run("DELETE FROM world WHERE name IN ('clock_rate', 'clock_distance')")
         clock.set(mode)
         try saveClock(db)
     }
@@ -136,7 +136,14 @@ package final class Engine {
         case .ticking(_, _, let rate):
             try keep("frozen_at", clock.latest.milliseconds, db)
             try keep("clock_rate", rate, db)
+            if rate == 1 { try keep("clock_distance", (clock.latest - clock.wall).milliseconds, db) }
         }
+    }
+
+    /// Lets a stored clock that runs as fast as the real one keep its distance from that. Call it before `reload`.
+    package func bringStoredClockUpToDate(_ db: Database) throws {
+        guard try value("clock_distance", db) != nil else { return }
+        try keep("frozen_at", clock.wall.milliseconds + number("clock_distance", db), db)
     }
 
     /// Reloads cached state from the database. Webhooks that were in flight when it was written are sent again, because
@@ -149,6 +156,7 @@ package final class Engine {
         {
             let rate = try db.count("SELECT value FROM world WHERE name = 'clock_rate'")
             clock.set(rate > 0 ? .ticking(from: now, since: clock.wall, rate: rate) : .frozen(now))
+            if rate == 1 { try saveClock(db) }
         } else {
             clock.set(.real)
         }

@@ -22,6 +22,31 @@ import WireJSON
         #expect(try row(test, 1)["last"] == ["at": "2026-01-01T08:30:00Z", "state": "success", "attempts": 1])
     }
 
+    @Test(arguments: [
+        ([#"{"type":"a","id":1}"#, #"{"type":"a","id":2}"#], ["id: 1", "id: 2"]),
+        (
+            [
+                #"{"type":"a","user":1}"#, #"{"type":"a","user":2}"#, #"{"type":"b","bill":1}"#,
+                #"{"type":"b","bill":2}"#,
+            ],
+            ["user: 1, type: a", "user: 2, type: a", "bill: 1, type: b", "bill: 2, type: b"]
+        ),
+    ])
+    func aLabelHasWhatTellsAJobFromTheOthers(data: [String], labels: [String]) throws {
+        let test = try TestWorld()
+        let jobs = data.map { test.soundJob(["data": .string($0)]) }
+        #expect(try jobs.map { try row(test, $0)["label"]?.stringValue } == labels)
+    }
+
+    @Test func aJobThatAPutHasPausedStaysSoWhenTheQuotaIsLifted() throws {
+        let test = try TestWorld { ($0.deliveries, $0.executionQuota) = (.simulated, .runs(1)) }
+        let jobs = [test.soundJob(), test.soundJob()]
+        try test.advance(by: "P3D")
+        #expect(test.update(jobs[0], ["status": "inactive"]).status == 200)
+        _ = test.control("PUT", "settings", ["executionQuota": 1000])
+        #expect(jobs.map { test.get($0)["status"] } == ["inactive", "active"])
+    }
+
     @Test func anInvalidJobIsRejectedWithTheAPIsMessage() throws {
         let test = try TestWorld()
         let refused = test.control("POST", "jobs", ["spec": "61 9 * * *"])

@@ -56,6 +56,7 @@ import WireJSON
             INSERT OR REPLACE INTO world VALUES ('settings', \(settings)), ('changed_settings', \(settings))
             """, at: path)
         #expect(try TestWorld(database: path).control("GET", "settings").json["profile"] == .string(profile))
+        #expect(try TestWorld({ $0.profile = .realistic }, database: path).world.profile == .realistic)
     }
 
     @Test(arguments: Quirk.allCases.filter { $0.facts.evidence != .flask && $0.facts.reproduced != .never })

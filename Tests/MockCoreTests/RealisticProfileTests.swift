@@ -114,6 +114,15 @@ import WireJSON
         #expect(post(["startDate": "2020-01-01T00:00:00Z"], to: test).status == 400)
     }
 
+    @Test func aMovedStartNamesTheRunThatStays() throws {
+        let test = try world()
+        post(["startDate": "2026-01-05T09:00:00Z"], to: test)
+        _ = test.update(1, ["spec": "0 0 9 * * *", "startDate": "2026-01-07T09:00:00Z"])
+        let found = test.world.shared.differences.takeNews().first { $0.difference.name == "planned-run-stays" }
+        #expect(found?.difference.sentence.contains("stays at 2026-01-05T09:00:00Z") == true)
+        #expect(test.explain(1, count: 1)["next"] == ["2026-01-05T09:00:00Z"])
+    }
+
     @Test func readingEmptyAISettingsIsNoFinding() throws {
         let test = try world()
         #expect(test.call("GET", "/ai/settings").status == 200 && test.verdicts(of: .settingsWithoutModel) == [])

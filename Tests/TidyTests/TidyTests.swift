@@ -64,7 +64,7 @@ import Testing
     @Test func rulesAskForAQuirkNotForTheProfile() throws {
         let homes = ["Options/WorldOptions.swift", "Quirks/Differences.swift", "World/World+Quirks.swift"]
         for source in try Self.sources(under: "Sources/MockCore") where !homes.contains(where: source.path.hasSuffix) {
-            for (index, line) in source.lines.enumerated() where line.contains(".profile") {
+            for (index, line) in source.lines.enumerated() where line.contains(/\w\.profile\b/) {
                 Issue.record("\(source.path):\(index + 1) asks for the profile: ask for a quirk")
             }
         }

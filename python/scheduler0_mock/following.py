@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 
 from .errors import MockError
 from .printing import printable
+from .rows import instant
 
 #: The mock responds within ten seconds even if its clock does not move.
 _RESPONSE_SECONDS = 30
@@ -67,6 +68,7 @@ class _Follower:
         self._url = f"{parts.scheme}://{self._address}{self._path}"
         self._connect = HTTPSConnection if parts.scheme == "https" else HTTPConnection
         self._said = ""
+        self._has_followed = False
         self._real_time = time_machine.escape_hatch.time.time
         # The travel never stops, because starting or stopping it can fail another thread that is reading the time.
         self._traveller = time_machine.travel(time.time()).start()
@@ -80,17 +82,23 @@ class _Follower:
             self._use_real_time("no response")
 
     def _run(self, settled: threading.Event) -> None:
+        """A connection also ends while a debugger has paused this process, so only a new one shows that the mock
+        is gone.
+        """
         while True:
+            self._has_followed, pause = False, _RESTART_SECONDS
             try:
                 self._follow(settled)
             except _NoMock as error:
                 self._use_real_time(str(error))
                 return settled.set()
             except (OSError, HTTPException) as error:
-                is_restart = isinstance(error, ConnectionError)
-                self._use_real_time("it is not running" if is_restart else str(error))
-                settled.set()
-                time.sleep(_RESTART_SECONDS if is_restart else _FAILURE_SECONDS)
+                if not self._has_followed and not isinstance(error, TimeoutError):
+                    is_restart = isinstance(error, ConnectionError)
+                    self._use_real_time("it is not running" if is_restart else str(error))
+                    settled.set()
+                    pause = _RESTART_SECONDS if is_restart else _FAILURE_SECONDS
+            time.sleep(pause)
 
     def _follow(self, settled: threading.Event) -> None:
         """Each request acknowledges the last move, and waits for the next."""
@@ -112,12 +120,12 @@ class _Follower:
                     reason = "; ".join(str(body[name]) for name in ("error", "hint") if name in body)
                     raise (HTTPException if response.status >= 500 else _NoMock)(reason or f"status {response.status}")
                 elif body["move"] != move:
-                    move = body["move"]
+                    move, self._has_followed = body["move"], True
                     self._take(body["clock"])
                     settled.set()
 
     def _take(self, clock: dict[str, Any]) -> None:
-        now = clock["now"].replace("Z", "+00:00") if "now" in clock else None
+        now = instant(clock["now"]).isoformat() if "now" in clock else None
         self._show(now, is_frozen=clock["mode"] == "frozen")
         if clock.get("rate", 1) == 1:
             self._say(f"this process follows the clock of {self._url}")

@@ -169,7 +169,7 @@ def test_commands_take_world_token_and_json_options_and_explain_errors(cli):
             assert result.returncode == 2 and words in result.stderr, result.stderr
         assert json.loads(cli("clock", *options).stdout)["mode"] == "real"
         assert json.loads(cli("advance", "1h", *options).stdout)["fired"] == 0
-        assert (server.world("a").clock().mode, server.world().clock().mode) == ("frozen", "real")
+        assert (server.world("a").clock().mode, server.world().clock().mode) == ("ticking", "real")
     result = cli("jobs", *url)
     assert result.returncode == 2 and "scheduler0-mock serve" in result.stderr
 

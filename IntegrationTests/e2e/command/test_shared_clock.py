@@ -2,7 +2,9 @@
 
 import json
 import os
+import select
 import signal
+import socket
 import subprocess
 import sys
 import threading
@@ -94,6 +96,28 @@ def test_a_follower_has_each_runs_time_and_follows_every_move(follow, kind):
         world.unfreeze()
         assert application.has_real_time()
         assert application.stop() == f"scheduler0-mock: this process follows the clock of {world.url}\n"
+
+
+@pytest.mark.parametrize("kind", ["python", NODE])
+def test_a_follower_keeps_the_worlds_time_when_its_connection_ends(follow, kind):
+    """The mock closes the connection of a process that a debugger has paused for long."""
+
+    def relay():
+        for _ in range(3):
+            with door.accept()[0] as near, socket.create_connection(("127.0.0.1", port)) as far:
+                while ready := select.select([near, far], [], [], 1)[0]:
+                    (far if ready[0] is near else near).sendall(ready[0].recv(65536))
+
+    with Server(now="2026-01-01T10:00:00.12Z") as server, socket.create_server(("127.0.0.1", 0)) as door:
+        port = int(server.url.rpartition(":")[2])
+        thread = threading.Thread(target=relay)
+        thread.start()
+        application = follow(kind, f"http://127.0.0.1:{door.getsockname()[1]}")
+        thread.join()
+        assert application.now == START + timedelta(hours=10, milliseconds=120)
+        if kind == "node":
+            assert api(application, "POST", "/", {}).headers["Date"] == "Thu, 01 Jan 2026 10:00:00 GMT"
+        assert "real time" not in application.stop()
 
 
 @pytest.mark.parametrize("kind", ["python", NODE])

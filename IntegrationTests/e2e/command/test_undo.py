@@ -409,7 +409,7 @@ def test_undoing_all_says_that_an_earlier_series_remains(start):
     _, _, run = start()
     for line in ("advance 3d", "clock real", "advance 1d"):
         run(line)
-    assert "Moves from before the clock last ran remain" in run("undo --all")
+    assert "Moves from before the clock last showed the real time remain" in run("undo --all")
     assert "remain" not in run("undo --all")
 
 

@@ -13,11 +13,18 @@ def start(world, handler):
     api(world, "POST", "/api/v1/jobs", [{**JOB, "data": "0", "startDate": "2026-01-01T09:00:00Z"}])
 
 
-def test_a_chain_without_an_end_stops_the_advance(scheduler0_mock):
-    start(scheduler0_mock, lambda webhook: api(scheduler0_mock, "POST", "/api/v1/jobs", [JOB]) and None)
-    with pytest.raises(Refused, match="stopped at 2026-01-01T09:00:00Z: more than 1000 webhooks in a row") as refusal:
+@pytest.mark.scheduler0_mock(execution_quota="unlimited")
+@pytest.mark.parametrize("jobs, cause", [
+    ([JOB] * 2, "give that job a startDate"),
+    ([{**JOB, "spec": "", "startDate": "2036-01-01T00:00:00Z"}], "the clocks differ"),
+])
+def test_a_chain_of_any_width_stops_the_advance_with_its_cause(scheduler0_mock, jobs, cause):
+    scheduler0_mock.freeze("2040-01-01T00:00:00Z")
+    scheduler0_mock.deliver_to(lambda webhook: api(scheduler0_mock, "POST", "/api/v1/jobs", jobs) and None)
+    api(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2040-01-01T09:00:00Z"}])
+    with pytest.raises(Refused, match="stopped at 2040-01-01T09:00:00Z: webhooks keep causing others") as refusal:
         scheduler0_mock.advance(days=1)
-    assert "startDate" in refusal.value.hint
+    assert cause in refusal.value.hint
 
 
 @pytest.mark.scheduler0_mock(execution_quota="unlimited")

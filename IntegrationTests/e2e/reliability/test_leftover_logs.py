@@ -1,7 +1,8 @@
-"""The write-ahead log of a killed server is applied to its own database, and to no other."""
+"""Files at rest are complete, and the log of a killed server is applied to its own database alone."""
 
 import shutil
 import sqlite3
+import time
 from contextlib import closing
 
 import pytest
@@ -110,3 +111,66 @@ def test_a_log_is_still_told_apart_after_a_checkpoint(database, tmp_path):
     assert contents(tmp_path / "whole.db")[0] == [{"killed"}, {"first", "killed"}]
     copy(tmp_path / "earlier.db", database)
     assert contents(database)[0] == [{"first"}] * 2
+
+
+def wait_for_rest(database):
+    deadline = time.monotonic() + 10
+    while any(file.stat().st_size for file in database.parent.glob("*-wal")):
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+
+
+def test_the_files_of_an_idle_server_can_be_copied_and_stashed(database, tmp_path):
+    with Server(database=database) as server:
+        for data in ("first", "second"):
+            add_jobs(server, data)
+            wait_for_rest(database)
+        copy(database, tmp_path / "copy.db")
+        for suffix in ("", "-worlds"):  # git replaces a file with a new one.
+            shutil.move(shutil.copy(f"{database}{suffix}", tmp_path / "stash"), f"{database}{suffix}")
+    for file in (database, tmp_path / "copy.db"):
+        jobs, log = contents(file)
+        assert jobs == [{"first", "second"}] * 2 and "aside" not in log
+
+
+@pytest.mark.parametrize("is_idle", [True, False])
+def test_a_file_that_is_copied_over_a_running_servers_is_left_alone(database, tmp_path, is_idle):
+    backup = tmp_path / "backup.db"
+    with Server(database=database) as server:
+        add_jobs(server, "restored")
+        wait_for_rest(database)
+        shutil.copy(database, backup)
+        add_jobs(server, "later", 30)
+        wait_for_rest(database)
+        if not is_idle:
+            add_jobs(server, "in the log")
+        shutil.copyfile(backup, database)
+        project = {"name": "p", "description": "d", "createdBy": "me"}
+        assert api(server, "POST", "/api/v1/projects", project).status_code == 500
+        assert api(server, "GET", "/api/v1/healthcheck").status_code == 503
+    with closing(sqlite3.connect(database)) as connection:
+        assert connection.execute("PRAGMA integrity_check").fetchall() == [("ok",)]
+    assert database.read_bytes() == backup.read_bytes()
+    assert contents(database)[0][0] == {"restored"}
+
+
+def test_a_vacuumed_copy_does_not_get_a_killed_servers_log(database, tmp_path):
+    with Server(database=database) as server:
+        add_jobs(server, "restored", 30)
+        with closing(sqlite3.connect(database)) as connection:
+            connection.execute("VACUUM INTO ?", [str(tmp_path / "copy.db")])
+        add_jobs(server, "killed")
+        server.kill()
+    shutil.copy(tmp_path / "copy.db", database)
+    assert contents(database)[0][0] == {"restored"}
+
+
+def test_no_file_with_a_named_world_is_deleted(database, tmp_path):
+    work(database, "kept")
+    shutil.copy(database, tmp_path / "earlier.db")
+    work(database, "kept")
+    for _ in range(5):
+        shutil.copy(tmp_path / "earlier.db", database)
+        with Server(database=database, now="2026-01-01") as server:
+            server.world().call("POST", "clock/advance?undoable=true", {"by": "1d"})
+    assert [file.name for file in tmp_path.glob("*aside*")] == ["dev.db-worlds-aside-1"]

@@ -103,7 +103,7 @@ def test_undo_keeps_the_jobs_of_a_database_that_was_copied_over(database, tmp_pa
         before = jobs(server.world())
         advance(server.world())
         server.world().call("POST", "clock/undo", {"all": True})
-        assert jobs(server.world()) == before != [] and "set aside as" in server.log
+        assert jobs(server.world()) == before != [] and "dev.db-worlds" in server.log
 
 
 def test_both_files_can_be_moved_or_copied_together(database, tmp_path):
@@ -124,12 +124,11 @@ def test_a_database_that_has_run_elsewhere_keeps_its_worlds_and_undo_asks(databa
         assert "would discard" in server.world().call("POST", "clock/undo", {}, taken=(412,))["error"]
 
 
-def test_only_the_three_latest_files_are_kept(database):
+def test_every_file_with_a_named_world_is_kept(database):
     for number in range(4):
         work(database, f"w{number}")
         database.unlink()
-    worlds, log = start(database)
-    assert worlds == [] and set_aside(database) == ["aside-2", "aside-3", "aside-4"] and "aside-1 is deleted" in log
+    assert start(database)[0] == [] and set_aside(database) == ["aside-1", "aside-2", "aside-3", "aside-4"]
     # The manual's way to use a file whose database is gone.
     with closing(sqlite3.connect(f"{database}-worlds-aside-3")) as file, closing(sqlite3.connect(database)) as new:
         new.execute(f"PRAGMA user_version = {file.execute('SELECT 2 * MAX(number) + 1 FROM stamps').fetchone()[0]}")

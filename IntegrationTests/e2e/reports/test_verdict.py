@@ -223,6 +223,23 @@ def test_analytics(scheduler0_mock, case):
     ])
 
 
+def test_each_form_of_a_difference_names_its_own_test(pytester):
+    pytester.makepyfile("""
+import pytest, requests
+KEY = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+
+@pytest.mark.scheduler0_mock(profile="lenient")
+@pytest.mark.parametrize("spec", ["@daily", ""], ids=["recurring", "finished"])
+def test_update(scheduler0_mock, spec):
+    scheduler0_mock.call("POST", "jobs", {"spec": spec, "data": "d", "startDate": "2026-01-02T00:00:00Z"})
+    scheduler0_mock.advance(days=2)
+    requests.put(f"{scheduler0_mock.url}/api/v1/jobs/1", json={"modifiedBy": "me", "projectId": 123}, headers=KEY)
+""")
+    pytester.runpytest_subprocess().stdout.fnmatch_lines([
+        "  update-replaces-job*", "    first in *recurring*", "  update-replaces-job*", "    first in *finished*",
+    ])
+
+
 def test_teardown_is_audited_and_a_late_request_is_rejected(pytester):
     pytester.makepyfile("""
 import pytest, requests

@@ -7,6 +7,8 @@ final class SharedState {
     let identifiers: Identifiers
     /// Hints for the server's log, which prints each of them once.
     var hints: [String] = []
+    /// Whether a job has got a date that is past only for the world, since the last advance began.
+    var hasDateOfRealClock = false
     var seededJobWarnings: [String] = []
     var failedRuns = FailedRuns()
     var replacedFailures: [ReplacedFailure] = []

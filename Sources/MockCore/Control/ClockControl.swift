@@ -10,7 +10,9 @@ package enum ClockControl {
     package static func advanceClock(_ request: ControlRequest) throws -> any HandlerReturn {
         if request.body.flag("dryRun") { return try request.world.forecast(request.body) }
         try request.world.beginAdvance(
-            request.body, isUndoable: request.parameters.flag("undoable"), countsByJob: request.parameters.flag("byJob")
+            request.body, isUndoable: request.parameters.flag("undoable"),
+            countsByJob: request.parameters.flag("byJob"),
+            thenRate: request.parameters.number("thenRate")
         )
         return HandlerResult.advance
     }
@@ -72,7 +74,7 @@ package enum ClockControl {
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {
             throw ControlError(status: 409, error: "an advance is in progress", hint: "wait for it to finish")
         }
-        if !engine.clock.isFrozen { request.world.history.isSeriesOver = true }
+        if engine.clock.mode == .real { request.world.history.isSeriesOver = true }
         if isUndoable { try request.world.undoably { try set(request) } } else { try set(request) }
         return ControlResponse.json(try overview(engine))
     }

@@ -21,7 +21,7 @@ extension World {
     package var isAdvancing: Bool { engine.advance != nil }
 
     /// Starts an advance. If it throws, the clock has not moved and no job has run.
-    func beginAdvance(_ body: ControlValues, isUndoable: Bool, countsByJob: Bool) throws {
+    func beginAdvance(_ body: ControlValues, isUndoable: Bool, countsByJob: Bool, thenRate: Int64? = nil) throws {
         guard engine.clock.isFrozen else {
             throw ControlError(
                 status: 409, error: "the clock is not frozen",
@@ -34,6 +34,8 @@ extension World {
         if isUndoable { try undoably {} }
         var advance = Advance(from: engine.clock.latest, target: target)
         advance.waitsForWorkers = body.flag("waitForWorkers")
+        advance.runsOn = thenRate.map { ($0, engine.clock.wall) }
+        shared.hasDateOfRealClock = false
         engine.begin(advance)
         if target > advance.from { engine.sinceLoad.hasAdvanced = true }
     }
@@ -128,7 +130,7 @@ extension World {
     package func stepAdvance(atMost: Int = 20_000) -> AdvanceStep {
         guard let advance = engine.advance else { return .finished(ControlResponse.done) }
         if engine.deliveries.isEndless {
-            engine.advance = nil
+            defer { leave(advance) }
             return .finished(endlessChainError.response)
         }
         let step: Engine.Step
@@ -139,7 +141,7 @@ extension World {
             let failures = advance.failures + 1
             engine.advance?.failures = failures
             if failures < Self.maxFailures { return .pause(Span(milliseconds: 25 << Int64(failures))) }
-            engine.advance = nil
+            defer { leave(advance) }
             engine.failures.append("\(error)")
             return .finished(
                 ControlError(
@@ -156,14 +158,16 @@ extension World {
     }
 
     private var endlessChainError: ControlError {
-        ControlError(
+        let cause =
+            shared.hasDateOfRealClock
+            ? "the clocks differ: a handler schedules by the real clock, for a time that has passed in the world; call "
+                + "follow_clock() in your application, or set sync_time or syncTime in a test"
+            : "a job without a startDate runs at once (first-run-at-once), so a handler that creates one calls itself "
+                + "for ever; give that job a startDate"
+        return ControlError(
             status: 422,
-            error:
-                "the advance stopped at \(engine.clock.latest): more than \(ActiveDeliveries.maximumRounds) webhooks "
-                + "in a row have each caused another at that instant",
-            hint: "a job without a startDate runs at once (first-run-at-once), so a handler that creates one calls "
-                + "itself for ever; give that job a startDate. The webhooks go on until you correct or stop the handler"
-        )
+            error: "the advance stopped at \(engine.clock.latest): webhooks keep causing others at that instant",
+            hint: "\(cause). The webhooks go on until you correct or stop the handler")
     }
 
     /// Ends the current advance at the time that it has reached. Webhooks in flight are still settled when they
@@ -176,7 +180,7 @@ extension World {
     }
 
     private func conclude(_ advance: Advance, isCutShort: Bool) -> HTTPResponse {
-        engine.advance = nil
+        defer { leave(advance) }
         let progress = engine.progress
         var result: JSONObject = [
             "from": .string(advance.from.rfc3339()), "to": .string(engine.clock.latest.rfc3339()),
@@ -185,6 +189,13 @@ extension World {
         ]
         if isCutShort { result["cutShort"] = true }
         return ControlResponse.json(.object(result))
+    }
+
+    /// Every advance ends here.
+    private func leave(_ advance: Advance) {
+        guard engine.advance.take()?.isSuperseded == false, let (rate, since) = advance.runsOn else { return }
+        let mode = WorldClock.Mode.ticking(from: engine.clock.latest, since: since, rate: rate)
+        do { try engine.store.access { try engine.setClock(mode, $0) } } catch { engine.failures.append("\(error)") }
     }
 
     private func stoppedJobs() -> [JSON] {

@@ -1,3 +1,5 @@
+import WireJSON
+
 /// A named set of quirks. Each profile has those of the one before it.
 public enum Profile: String, CaseIterable, Comparable, Sendable {
     /// The mock follows the README of the Python SDK 1.0.0.
@@ -32,6 +34,9 @@ extension WorldOptions {
         get { chosenProfile ?? (isForTests && (assumesLevel || apiLevel != .v1_0) ? .realistic : .lenient) }
         set { chosenProfile = newValue }
     }
+
+    /// A profile file may have said otherwise.
+    package mutating func useDefaultOfTests() { isForTests = chosenSettings["forTests"] != false }
 
     /// The quirks that are on: those of the profile, and then the switches by name.
     var chosenQuirks: Set<Quirk> {

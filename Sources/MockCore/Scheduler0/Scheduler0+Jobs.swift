@@ -97,9 +97,8 @@ extension Scheduler0 {
             else { throw problem }
             try db.run("UPDATE jobs SET status = ? WHERE id = ?", [status.rawValue, id])
             try Planner(api: self, db: db).planChanged(job: id, throughAPI: false)
+            try QuotaStops(api: self, db: db).forget(job: id)
         }
-        // A job that the user pauses after the quota has stopped it stays paused when the quota is lifted.
-        if change.text("status") == JobStatus.inactive.rawValue { try QuotaStops(api: self, db: db).forget(job: id) }
         try countWrite(db)
         return try summaries(of: [id], db).first
     }

@@ -4,7 +4,7 @@ import WireJSON
 /// The moves of a world's clock and the resets that can be undone, and the undos that can be redone. Their copies of
 /// the world are in ``HistoryMemory`` and ``StoredWorld``, under their numbers.
 ///
-/// A series is the moves since the clock was last running or the world was reset. A reset is a series of its own.
+/// A series is the moves since the clock last showed the real time or the world was reset. A reset is a series of its own.
 struct ClockHistory: Equatable {
     static let maximumMoves = 100
 

@@ -39,7 +39,7 @@ struct LaterWrites: Equatable {
 
     /// An undo discards these only by force.
     var ofUser = Requests()
-    /// The application made these during an advance, a manual run or a resend, so they belong to that command.
+    /// The application made these during an advance or while it handled a webhook.
     var ofApplication = Requests()
 
     mutating func add(_ other: LaterWrites) {

@@ -50,15 +50,16 @@ extension World {
 
     /// Restores a snapshot of this world. The names of later backups stay taken, because their files remain.
     ///
-    /// - Parameter keepingIDs: Whether the IDs of later rows stay taken too.
-    func restore(_ snapshot: Snapshot, keepingIDs: Bool = false) throws {
+    /// - Parameter isUndo: The IDs of later rows then stay taken too, and a running clock has gone on meanwhile.
+    func restore(_ snapshot: Snapshot, isUndo: Bool = false) throws {
         let (backups, ids) = try engine.store.access { db in
-            let ids = try (keepingIDs ? Self.numberedTables : []).map { ($0, try engine.lastID(of: $0, db)) }
+            let ids = try (isUndo ? Self.numberedTables : []).map { ($0, try engine.lastID(of: $0, db)) }
             return (try BackupNames(api: scheduler0, db: db).used(), Dictionary(uniqueKeysWithValues: ids))
         }
         try snapshot.restore(into: self) { db in
             try BackupNames(api: scheduler0, db: db).remember(backups)
             try engine.keep(usedIDs: ids, db)
+            if isUndo { try engine.bringStoredClockUpToDate(db) }
         }
     }
 }

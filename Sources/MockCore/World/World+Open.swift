@@ -36,6 +36,7 @@ extension World {
             if isNew {
                 try loadSeed(db, clock: nil)
             } else {
+                try engine.bringStoredClockUpToDate(db)
                 try reload(db)
                 try resume(db)
             }
@@ -194,7 +195,7 @@ extension World {
         guard !engine.clock.isFrozen else {
             return shared.hints.append(
                 "resumed with the clock frozen at \(engine.clock.latest); no job runs until "
-                    + "\(suggested("advance --next")) or \(suggested("clock real"))")
+                    + "\(suggested("advance --next")) or \(suggested("clock run"))")
         }
         try engine.transaction(db) { try Planner(api: scheduler0, db: db).skipMissedTicks() }
     }

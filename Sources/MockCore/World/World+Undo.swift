@@ -101,7 +101,7 @@ extension World {
         let undo = ClockHistory.Undo(
             number: try saveCopy(), moves: moves, at: engine.clock.latest, lastWebhookID: lastWebhookID,
             wasSeriesOver: history.isSeriesOver)
-        try restore(before, keepingIDs: true)
+        try restore(before, isUndo: true)
         if moves[0].wasUntouched { noteSeeded() }
         history.removeMoves(from: index, because: "every move has been undone")
         history.undos.append(undo)
@@ -125,7 +125,7 @@ extension World {
             history.moves += moves
             history.isSeriesOver = undo.wasSeriesOver
         } before: {
-            try restore(after, keepingIDs: true)
+            try restore(after, isUndo: true)
         }
         return noteReversal(of: undo.number, after: undo.lastWebhookID, undo.writes, isReset: moves[0].isReset)
     }

@@ -89,6 +89,15 @@ extension World {
         )
     }
 
+    /// Replaces the forwarding that a recording had with that of `--forward-to`. The handler's path stays by default.
+    package func forward(to base: String, path: String?) {
+        options.forwardPath = path ?? shared.forwarding?.path ?? options.forwardPath
+        (options.forwardTo, shared.forwarding) = (base, nil)
+        var inEffect = scheduler0.options
+        (inEffect.forwardTo, inEffect.forwardPath) = (base, options.forwardPath)
+        use(inEffect)
+    }
+
     /// The base URL of `PUT forwarding`, or else of `--forward-to`.
     package var forwardingBase: String? { shared.forwarding?.base ?? options.forwardTo }
 

@@ -20,7 +20,7 @@ extension World {
         guard history.notesWrites, !["GET", "HEAD", "OPTIONS"].contains(request.call.method),
             !Self.exemptFromAPIs.contains(request.operation?.id ?? "")
         else { return serve() }
-        let isCommandRunning = isAdvancing || standsForDeliveries || awaitedWebhooks > 0
+        let isCommandRunning = isAdvancing || engine.deliveries.awaitsOutcomes || awaitedWebhooks > 0
         let result = serve()
         switch result {
         case .response(let response) where response.status >= 300: break

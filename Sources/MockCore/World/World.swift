@@ -110,6 +110,9 @@ package final class World {
     /// Moves the write-ahead log into the database file and closes it.
     package func closeDatabase() throws { try engine.store.close() }
 
+    /// See ``WorldsFile/rest()``.
+    package func restDatabase() -> Bool { engine.store.rest() }
+
     /// Stores the time of a ticking clock, so that it goes on from there after a restart.
     package func saveTickingClock(wall: Instant) throws {
         guard case .ticking = engine.clock.mode, !engine.store.isInMemory || stored != nil else { return }

@@ -8,6 +8,17 @@ import CScheduler0SQLite
 
 /// Manages a file's write-ahead log. A long log makes writes fast, but it is kept short when the disk is nearly full.
 extension Database {
+    struct Log {
+        /// This is nil while the file is at rest, and so complete without its log.
+        var lastCommit: ContinuousClock.Instant?
+        var didLeaveRest: @Sendable () -> Void = {}
+        var isMarked = false
+        var isBeingMarked = false
+        /// The numbers that the file can have by this connection's writes. Any other shows that it was overwritten.
+        var fileNumbers: Set<UInt32?> = []
+        var isOverwritten = false
+    }
+
     /// The number of pages that triggers a checkpoint. A busy world changes thousands of pages at one instant.
     private static let longestLog = 16_000
 
@@ -26,48 +37,56 @@ extension Database {
                 // The commit has succeeded even if a checkpoint fails.
                 return SQLITE_OK
             }, Unmanaged.passUnretained(self).toOpaque())
+        log.fileNumbers = [numberInFile]
         // The file gets a number that no earlier copy of it has.
-        if hasLog, markLog() { restartLog() }
-    }
-
-    private func didCommit(_ loggedPages: CInt) {
-        if Self.isShortOfRoom(connection) {
-            emptyLog()
-        } else if loggedPages >= Self.longestLog, !isMarkingLog {
-            sqlite3_wal_checkpoint(connection, "main")
-            markLog()
-        }
-    }
-
-    /// Frees the log's disk space, including the space that a failed write took.
-    func emptyLog() {
-        var (pages, copied): (CInt, CInt) = (0, 0)
-        // A passive checkpoint comes first, because a truncating one would wait for the log's readers.
-        let code = sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_PASSIVE, &pages, &copied)
-        guard code == SQLITE_OK, copied == pages else { return }
-        sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
-    }
-
-    /// Writes the log into the file, and begins a new one.
-    func restartLog() {
+        didCommit(0)
         emptyLog()
-        if hasLog { markLog() }
+    }
+
+    func didCommit(_ loggedPages: CInt) {
+        guard hasLog, !log.isBeingMarked else { return }
+        if exchange(&log.lastCommit, with: .now) == nil { log.didLeaveRest() }
+        if loggedPages >= Self.longestLog { checkpoint() }
+        if !log.isMarked { markLog() }
+        if Self.isShortOfRoom(connection) { emptyLog() }
+    }
+
+    /// Writes the log into the file, as far as its readers allow, and returns whether that was all of it.
+    @discardableResult
+    private func checkpoint() -> Bool {
+        var (pages, copied): (CInt, CInt) = (0, 0)
+        guard hasLog, lostFileError == nil,
+            sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_PASSIVE, &pages, &copied) == SQLITE_OK,
+            copied == pages
+        else { return false }
+        (log.isMarked, log.fileNumbers) = (false, [numberInFile])
+        return true
+    }
+
+    /// Makes the file complete without its log, and frees the log's disk space, including what a failed write took.
+    func emptyLog() {
+        // A passive checkpoint comes first, because a truncating one would wait for the log's readers.
+        guard checkpoint(),
+            sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil) == SQLITE_OK
+        else { return }
+        log.lastCommit = nil
+    }
+
+    /// Empties the log unless it is in use. Returns false if this has to be called again.
+    func rest() -> Bool {
+        guard let last = log.lastCommit, lostFileError == nil else { return true }
+        if last.duration(to: .now) >= .milliseconds(500) { emptyLog() }
+        return log.lastCommit == nil
     }
 
     /// Writes the header into the log twice: with the number that the file has, and with the one that the next
-    /// checkpoint gives it. See ``LeftoverLog``.
-    @discardableResult
-    private func markLog() -> Bool {
-        isMarkingLog = true
-        defer { isMarkingLog = false }
-        do {
-            for number in [try count("PRAGMA application_id"), try newStampNumber()] {
-                try script("PRAGMA application_id = \(number)")
-            }
-            return true
-        } catch {
-            return false
-        }
+    /// checkpoint gives it. See ``LeftoverLog``. If that fails, the next commit tries again.
+    private func markLog() {
+        log.isBeingMarked = true
+        defer { log.isBeingMarked = false }
+        guard let numbers = try? [count("PRAGMA application_id"), newStampNumber()] else { return }
+        log.fileNumbers.formUnion(numbers.map { UInt32(truncatingIfNeeded: $0) })
+        log.isMarked = (try? script(numbers.map { "PRAGMA application_id = \($0);" }.joined())) != nil
     }
 
     private static func isShortOfRoom(_ connection: OpaquePointer?) -> Bool {

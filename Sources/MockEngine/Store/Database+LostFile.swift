@@ -23,7 +23,8 @@ extension Database {
             DatabaseError(
                 code: sqlite3_refused_commit,
                 message: "\(path) was deleted, moved or replaced while the server was running, so no write can be "
-                    + "stored; save the data with GET /__admin/state, and then restart the server")
+                    + "stored; \(log.isOverwritten ? "" : "save the data with GET /__admin/state, and then ")restart the server"
+            )
         }
     }
 
@@ -34,8 +35,22 @@ extension Database {
         var hasMoved: CInt = 0
         sqlite3_file_control(connection, "main", SQLITE_FCNTL_HAS_MOVED, &hasMoved)
         if hasMoved != 0 { return path }
-        let log = "\(path)-wal"
-        return hasLog && access(log, F_OK) != 0 && errno == ENOENT ? log : nil
+        guard hasLog else { return nil }
+        // This lasts, because the cache may have pages of the other file by now.
+        log.isOverwritten = log.isOverwritten || !log.fileNumbers.contains(numberInFile)
+        if log.isOverwritten { return path }
+        return access("\(path)-wal", F_OK) != 0 && errno == ENOENT ? "\(path)-wal" : nil
+    }
+
+    /// It is read through SQLite's descriptor, because closing another would release SQLite's locks.
+    var numberInFile: UInt32? {
+        var file: UnsafeMutablePointer<sqlite3_file>?
+        sqlite3_file_control(connection, "main", SQLITE_FCNTL_FILE_POINTER, &file)
+        return LeftoverLog.number { offset in
+            var word: UInt32 = 0
+            let code = file?.pointee.pMethods?.pointee.xRead(file, &word, 4, Int64(offset))
+            return code == SQLITE_OK ? UInt32(bigEndian: word) : nil
+        }
     }
 }
 

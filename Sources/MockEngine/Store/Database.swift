@@ -14,7 +14,7 @@ package final class Database {
     private var statements: [String: OpaquePointer] = [:]
     /// Whether the file has a write-ahead log, which some file systems do not support.
     var hasLog = false
-    var isMarkingLog = false
+    var log = Log()
     /// This is nil unless the file is tied to a worlds file.
     var stamp: Stamp?
 
@@ -51,6 +51,7 @@ package final class Database {
 
     deinit {
         for statement in statements.values { sqlite3_finalize(statement) }
+        if hasLog, lostFileError != nil { sqlite3_do_not_checkpoint_on_close(connection) }
         sqlite3_close_v2(connection)
     }
 
@@ -89,6 +90,8 @@ package final class Database {
         if code == SQLITE_FULL { target.emptyLog() }
         guard code == SQLITE_OK else { throw DatabaseError(code: code, message: String(cString: sqlite3_errstr(code))) }
         target.memory?.pages.forgetLog()
+        // SQLite calls no hook for a copy.
+        target.didCommit(0)
     }
 
     /// Sets how long a statement waits while another process has locked the file.

@@ -12,6 +12,7 @@
 struct LeftoverLog {
     /// Offsets and sizes in SQLite's file formats.
     private enum Layout {
+        static let versions = 16
         static let applicationID = 68
         static let logHeader = 32
         static let logPageSize = 8
@@ -27,16 +28,15 @@ struct LeftoverLog {
     func settle(warn: (String) -> Void) throws {
         let log = "\(file)-wal"
         let aside = SetAsideFiles(path: log)
-        let own = Self.reading(file) { $0(Layout.applicationID) }
+        let own = Self.reading(file, Self.number)
         // All files of releases before 0.14.0 have the number 0, so their logs can be told apart only from later files.
         if let numbers = Self.numbers(inLog: log), own.map({ numbers.isEmpty || numbers.contains($0) }) != true {
-            let owner = own == nil ? "a database that is gone" : "another database, or to another state of this one"
             let remedy =
                 numbers.contains { $0 != 0 }
                 ? "it is taken back when that database returns"
                 : "if that database returns, give the log its old name again before the next start"
             warn(
-                "\(log) has a killed server's last writes to \(owner), so it is set aside as \(try aside.add()); \(remedy)"
+                "\(log) has a server's last writes to another file than \(file), so it is set aside as \(try aside.add()); \(remedy)"
             )
         }
         if let own, own != 0, Self.numbers(inLog: log) == nil,
@@ -45,7 +45,11 @@ struct LeftoverLog {
             try aside.takeBack(found)
             warn("\(found) belongs to this database, and is taken back as \(log)")
         }
-        try aside.prune(warn)
+    }
+
+    /// A file's number. A copy by `VACUUM INTO` has the same one and other pages, but is not in write-ahead mode.
+    static func number(ofFile word: (Int) -> UInt32?) -> UInt32? {
+        word(Layout.versions).map { $0 & 0xffff } == 0x0202 ? word(Layout.applicationID) : nil
     }
 
     /// The numbers in the log's copies of the header, or nil if the log is missing or empty.

@@ -7,7 +7,6 @@
 /// The worlds files or logs that belong to another database than the one beside them. They are named
 /// `PATH-worlds-aside-1`, `PATH-worlds-aside-2` and so on.
 struct SetAsideFiles {
-    static let maximumCount = 3
 
     /// The path of the file that is in use.
     let path: String
@@ -35,14 +34,6 @@ struct SetAsideFiles {
         // A deleted file may have left its log, which SQLite would apply to this one.
         try Self.delete(path)
         try Self.move(file, to: path)
-    }
-
-    /// Deletes all but the latest files.
-    func prune(_ warn: (String) -> Void) throws {
-        for file in try all().dropFirst(Self.maximumCount) {
-            try Self.delete(file)
-            warn("\(file) is deleted, because only the \(Self.maximumCount) latest such files are kept")
-        }
     }
 
     static func exists(_ file: String) -> Bool { FileManager.default.fileExists(atPath: file) }

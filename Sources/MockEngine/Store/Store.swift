@@ -86,11 +86,14 @@ package final class Store {
     package func close() throws {
         guard !isInMemory, let db = connection else { return }
         connection = nil
+        if let error = db.lostFileError { throw error }
         db.wait(milliseconds: 500)
         let code = sqlite3_wal_checkpoint_v2(db.connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
         guard code == SQLITE_OK else { throw db.failure(code, nil) }
-        if let error = db.lostFileError { throw error }
     }
+
+    /// See ``WorldsFile/rest()``.
+    package func rest() -> Bool { connection?.rest() ?? true }
 
     /// Empties all tables.
     package func clear() throws {

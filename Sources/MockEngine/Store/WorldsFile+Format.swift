@@ -53,13 +53,13 @@ extension WorldsFile {
         }
     }
 
-    /// The stamps that a file accepts, and whether it holds nothing. The file is not converted.
-    static func summary(of path: String) throws -> (stamps: [Int64], isEmpty: Bool) {
+    /// The stamps that a file accepts, and whether it has more than copies for undo. The file is not converted.
+    static func summary(of path: String) throws -> (stamps: [Int64], holdsData: Bool) {
         try naming(path) {
             let (db, version) = try connect(path)
-            guard version > 0 else { return ([], true) }
+            guard version > 0 else { return ([], false) }
             let stamps = try version == 1 ? [0] : db.all("SELECT number FROM stamps") { $0[0] as Int64 }
-            return (stamps, try db.count("SELECT EXISTS (SELECT 1 FROM pages)") == 0)
+            return (stamps, try db.count("SELECT EXISTS (SELECT 1 FROM pages WHERE image NOT LIKE 'copy/%')") == 1)
         }
     }
 

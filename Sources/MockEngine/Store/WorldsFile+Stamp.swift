@@ -9,6 +9,7 @@ extension WorldsFile {
         try store.access { db in
             let found = try db.readStamp()
             db.stamp = found
+            db.log.didLeaveRest = didLeaveRest
             let number = isEmpty && found.number == 0 ? try db.newStampNumber() : found.number
             try chooseFile(stamped: number, isNew: number != found.number)
             use(stampNumber: number)
@@ -24,12 +25,13 @@ extension WorldsFile {
             // Deleting the database gives a fresh start even if this file is damaged.
             let summary = isNew ? try? Self.summary(of: path) : try Self.summary(of: path)
             if summary?.stamps.contains(number) == true { return }
-            if summary?.isEmpty == true {
+            if summary?.holdsData == false {
                 try SetAsideFiles.delete(path)
+                warn("\(path) had only copies for undo of another state of the database, and is deleted")
             } else {
                 warn(
-                    "\(path) belongs to another database, or to another state of this one, so its worlds, snapshots "
-                        + "and copies for undo are set aside as \(try aside.add()); "
+                    "\(path) belongs to another database, or to another state of this one, so its worlds and "
+                        + "snapshots are set aside as \(try aside.add()); "
                         + "they are taken back when that database returns")
             }
         }
@@ -39,7 +41,6 @@ extension WorldsFile {
             try aside.takeBack(own)
             warn("\(own) belongs to this database, and is taken back as \(path)")
         }
-        try aside.prune(warn)
     }
 
     /// The file accepts both numbers while the database changes from one to the other, so that they match after a kill
@@ -50,13 +51,13 @@ extension WorldsFile {
                 let number = try db.newStampNumber()
                 let exists = try access { file in
                     try file.run("INSERT OR IGNORE INTO stamps VALUES (?)", [number])
-                    file.restartLog()
+                    file.emptyLog()
                     return true
                 }
                 guard exists == true else { return }
                 try db.write(Stamp(number: number, isAhead: db.stamp?.isAhead == true))
                 use(stampNumber: number)
-                db.restartLog()
+                db.emptyLog()
                 try access { try $0.run("DELETE FROM stamps WHERE number <> ?", [number]) }
             }
         } catch {

@@ -23,6 +23,9 @@ package final class WorldsFile: Sendable {
     /// Tells the user what has become of a file, even if the start then fails.
     let warn: @Sendable (String) -> Void
     private let state = Mutex(State())
+    /// Gets an element whenever this file or its database needs ``rest()``.
+    package let writes: AsyncStream<Void>
+    private let writer: AsyncStream<Void>.Continuation
 
     private struct State: Sendable {
         /// Any thread may use it while it holds the lock.
@@ -38,7 +41,14 @@ package final class WorldsFile: Sendable {
         let database = resolved.map { String(cString: $0) } ?? database
         path = database + "-worlds"
         self.warn = warn
-        for file in [database, path] { try LeftoverLog(file: file).settle(warn: warn) }
+        (writes, writer) = AsyncStream.makeStream(bufferingPolicy: .bufferingNewest(1))
+        writer.yield()
+        try settleLogs()
+    }
+
+    /// Call this while both files are closed. No program then applies a log to a file that has replaced its own.
+    package func settleLogs() throws {
+        for file in [String(path.dropLast("-worlds".count)), path] { try LeftoverLog(file: file).settle(warn: warn) }
     }
 
     /// Whether the file exists and is in use.
@@ -115,7 +125,15 @@ package final class WorldsFile: Sendable {
     }
 
     /// Moves the write-ahead log into the file, and closes it.
-    package func close() { state.withLock { $0.db = nil } }
+    package func close() {
+        writer.finish()
+        state.withLock { $0.db = nil }
+    }
+
+    /// Makes the file complete without its log, unless it is in use. Returns false if this has to be called again.
+    package func rest() -> Bool { state.withLock { $0.db?.rest() ?? true } }
+
+    var didLeaveRest: @Sendable () -> Void { { [writer] in writer.yield() } }
 
     /// Returns nil if there is no file and none is to be created.
     @discardableResult
@@ -124,6 +142,8 @@ package final class WorldsFile: Sendable {
             var file = stat()
             if state.db == nil, creating || stat(path, &file) == 0 {
                 state.db = try Self.open(path, stamp: state.stampNumber)
+                state.db?.log.didLeaveRest = didLeaveRest
+                didLeaveRest()
             }
             return try state.db.map(body)
         }

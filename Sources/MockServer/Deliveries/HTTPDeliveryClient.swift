@@ -79,16 +79,19 @@ struct HTTPDeliveryClient: Sendable {
     }
 
     /// Throws if the server may not connect to the host of `url`. Every webhook and every redirect passes here.
-    private func admit(_ url: String, of delivery: Delivery) async throws(DeliveryRequest.RequestError) {
+    private func admit(_ url: String, of delivery: Delivery) async throws {
         let target = delivery.receiver == .executor ? nil : HTTPAddress(delivery.url)?.server
         guard let server = HTTPAddress(url)?.server else { return }
         if hosts.includes(server, forwardingTo: target) {
-            guard hosts.dependsOnFullName(of: server, forwardingTo: target), let name = await server.fullName(),
-                !WebhookHosts.isOfContainer(fullName: name)
-            else { return }
+            guard hosts.dependsOnFullName(of: server, forwardingTo: target) else { return }
+            // A second lookup, for the connection, could find another machine.
+            guard let name = await server.fullName() else {
+                throw HTTPClient.Failure.unanswered("its name is not known")
+            }
+            if WebhookHosts.isOfContainer(fullName: name) { return }
         }
         noteUnlisted(UnlistedHost(name: server.canonicalHost))
-        throw .unlisted(reason: hosts.refusal(of: server.canonicalHost))
+        throw DeliveryRequest.RequestError.unlisted(reason: hosts.refusal(of: server.canonicalHost))
     }
 
     /// Follows redirects and returns the final response. The time limit covers all requests together.

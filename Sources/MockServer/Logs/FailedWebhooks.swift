@@ -58,6 +58,12 @@ final class FailedWebhooks: Sendable {
         var list: JSONObject = [
             "total": .int(Int64(rows.count)), "deliveries": .array(rows.map { .object($0.summary) }),
         ]
+        let sendings = Dictionary(grouping: all.filter { $0.undoneBy == nil }, by: \.delivery.id).values
+        let resent = sendings.compactMap { $0.dropFirst().first(where: \.delivered.outcome.succeeded) }
+        let resentRuns = resent.sorted { $0.id < $1.id }.flatMap(runs)
+        if !resent.isEmpty {
+            list["resent"] = .array(resentRuns.map { ["jobId": $0.job, "at": .string($0.at.rfc3339())] })
+        }
         if case let evicted = log.evicted(since: 0), evicted > 0 { list["evicted"] = .int(Int64(evicted)) }
         if all.allSatisfy(\.delivered.outcome.succeeded), try turn.world.hasFailedWebhookRuns() {
             list["unlogged"] = true

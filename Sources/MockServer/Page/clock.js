@@ -43,8 +43,8 @@ function drawClock() {
   put($("date"), `${dateText(shown, true)} ${local(shown).getUTCFullYear()}`);
   $("utc").hidden = state.zone === "UTC";
   put($("utc"), `${clockText(shown, "UTC").slice(0, 5)} UTC`);
-  put($("mode").options[2], `${clock.mode === "ticking" ? clock.rate : 60}× as fast`);
-  if (document.activeElement !== $("mode")) $("mode").value = clock.mode;
+  put($("mode").options[3], `${clock.rate > 1 ? clock.rate : 60}× as fast`);
+  if (document.activeElement !== $("mode")) $("mode").value = clock.rate === 1 ? "running" : clock.mode;
   for (const control of $("buttons").children) {
     control.disabled = !online || !!moving && !(seriesTimer && control.dataset.move) || control.dataset.move === "next" && !clock.nextDue;
   }
@@ -118,9 +118,10 @@ async function move(to = state.aim?.at) {
   glide(); drawClock(); drawSay(); drawComing();
   try {
     const after = await newestDelivery(), isFrozen = state.clock.mode === "frozen";
+    const then = isFrozen ? "" : `&thenRate=${state.clock.rate ?? 1}`;
     // The move begins with the freeze, so that Undo lets the clock run again.
     if (!isFrozen) takeClock(await call("PUT", "clock?undoable=true", { mode: "frozen" }));
-    const sum = await call("POST", `clock/advance?undoable=${isFrozen}`, { to: iso(Math.max(to, now())) });
+    const sum = await call("POST", `clock/advance?undoable=${isFrozen}${then}`, { to: iso(Math.max(to, now())) });
     await LOAD.history();
     const unfinished = sum.fired - sum.succeeded - sum.failed;
     const stopped = sum.stopped.filter(job => job.reason === "quota").length;
@@ -142,9 +143,9 @@ function fail(error) {
 let saying = [];
 function drawSay() { keepingSelection($("say"), drawSayText); }
 function drawSayText() {
-  const say = $("say"), { aim, moving, said, clock } = state;
+  const say = $("say"), { aim, moving, said } = state;
   const isUnread = !aim?.held && $("until").value.trim() !== "";
-  const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undoTime, state.redoTime, online, !!state.loaded, clock?.mode];
+  const facts = [!!moving, isUnread, aim?.held && aim.at, aim?.total, said, state.undoTime, state.redoTime, online, !!state.loaded];
   if (facts.every((fact, i) => fact === saying[i])) return;  // a button that is drawn anew loses the click
   saying = facts;
   const act = (words, key, onclick, kind = "act") => h("button", { class: kind, onclick }, words, key && h("kbd", {}, key));
@@ -154,7 +155,7 @@ function drawSayText() {
     act("Move the clock", "↵", () => move(), "main"), act("Cancel", "Esc", letGo));
   else if (isUnread) drawNote(["Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours"]);
   else drawNote(said ?? [!online && state.loaded ? "The clock can be moved once the connection is back"
-    : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable"],
+    : "Or drag the line on the timetable"],
     state.undoTime && online ? act("Undo", "", () => reverse("undo")) : "", state.redoTime && online ? act("Redo", "", () => reverse("redo")) : "");
 }
 
@@ -206,5 +207,6 @@ $("until").addEventListener("change", event => { if (event.target.value && !stat
 $("mode").addEventListener("change", event => {
   const mode = event.target.value;
   letGo();
-  call("PUT", "clock", { mode, ...mode === "ticking" && { now: iso(now()), rate: 60 } }).then(takeClock, fail).then(drawSay);
+  const rate = { running: 1, ticking: 60 }[mode];
+  call("PUT", "clock", rate ? { mode: "ticking", rate } : { mode }).then(takeClock, fail).then(drawSay);
 });

@@ -15,9 +15,14 @@ final class ReplayClient: DeliveryClient, WorldObserver {
     static let notSent = Delivered(outcome: .failed(reason: "not sent: a replay calls no outside address"))
 
     private let state: Mutex<State>
+    private let afterwards: (any DeliveryClient)?
 
     /// - Parameter isReplaying: False for a world that replays nothing, in a server that does.
-    init(isReplaying: Bool) { state = Mutex(State(isReplaying: isReplaying)) }
+    /// - Parameter afterwards: Sends the webhooks once the replay has ended.
+    init(isReplaying: Bool, afterwards: (any DeliveryClient)?) {
+        state = Mutex(State(isReplaying: isReplaying))
+        self.afterwards = afterwards
+    }
     var requestsBegun: Int { state.withLock(\.requestsBegun) }
     /// Webhooks that wait for their recorded outcome.
     var waitingCount: Int { state.withLock(\.webhooks.count) }
@@ -38,7 +43,7 @@ final class ReplayClient: DeliveryClient, WorldObserver {
         }
     }
 
-    /// From now on webhooks fail at once, unless they are for a built-in sink.
+    /// From now on webhooks fail at once, unless they are for a built-in sink or go to an application.
     func finish() {
         state.withLock { state in
             state.isReplaying = false
@@ -48,6 +53,9 @@ final class ReplayClient: DeliveryClient, WorldObserver {
     }
 
     func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, timeout: Span?) async -> Delivered {
+        if let afterwards, !state.withLock(\.isReplaying) {
+            return await afterwards.deliver(delivery, sinkResponse: sinkResponse, timeout: timeout)
+        }
         if let sinkResponse, !state.withLock(\.isReplaying) { return await Delivered(sinkResponse) }
         return await withCheckedContinuation { waiter in
             state.withLock { state in

@@ -1,6 +1,7 @@
 import ContractReport
 import HTTPSyntax
 import MockCore
+import OpenAPIContract
 import Scheduler0MockSecrets
 import Synchronization
 
@@ -40,7 +41,7 @@ final class WebhookFailures: Sendable {
         let (call, delivered) = (completed.maskedRoute, completed.delivered)
         var result = "failed: \(delivered.outcome)"
         if case .answered(let status) = delivered.outcome {
-            let body = FailureReport.excerpt(of: delivered.body, completed.mask)
+            let body = completed.failureText
             let redirect = delivered.redirectNote.map { ", after it was \($0)" } ?? ""
             result = "got \(status)\(redirect)" + (body.isEmpty ? "" : ": \(body)")
         }
@@ -81,6 +82,13 @@ extension CompletedDelivery {
         guard isReached, delivery.purpose != .forgery else { return false }
         if delivery.isRepeat, case .answered(..<500) = delivered.outcome { return false }
         return true
+    }
+
+    /// The handler's exception, if a test package has named it, or else the start of the response.
+    var failureText: String {
+        let error = delivered.headers.first { $0.name.lowercased() == "x-mock-error" }?.value
+        return FailureReport.excerpt(
+            of: error.map { Array(PercentEncoding.decoded($0[...]).utf8) } ?? delivered.body, mask)
     }
 
     /// The webhook's method and path, as in `POST /hooks/due`.

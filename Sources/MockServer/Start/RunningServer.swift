@@ -1,5 +1,6 @@
 package import MockCore
 public import Sockets
+import WireJSON
 
 /// A server that accepts connections.
 public final class RunningServer: Sendable {
@@ -54,6 +55,17 @@ public final class RunningServer: Sendable {
             throw RecordingError(description: "the server was not started with a recording")
         }
         return await replayer.replay(count: steps)
+    }
+
+    /// Gives the replayed world to an application. Its clock is frozen, so that it stays at the recording's time.
+    package func handOver(to base: String, path: String?) async throws {
+        func forward(in actor: isolated WorldActor) {
+            actor.turn.world.forward(to: base, path: path)
+            actor.followsClock = true
+        }
+        try await world().freeze()
+        _ = try await world().call("PUT", "settings", ["deliveries": "live"])
+        if let world = worlds.find(.default) { await forward(in: world.actor) }
     }
 
     /// Stops accepting, lets the requests in flight finish, and returns when all is closed.

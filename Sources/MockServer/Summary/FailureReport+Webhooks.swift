@@ -55,7 +55,7 @@ extension FailureReport {
             let times = group.count > 1 ? ", \(group.count) times" : ""
             let line = "  \(last.delivery.cause.at.rfc3339()) \(group.name)\(times)"
             guard case .answered = last.delivered.outcome else { return [line] }
-            return [line] + details([Self.excerpt(of: last.delivered.body, last.mask)])
+            return [line] + details([last.failureText])
         }
         let part = failed.all.count > failures.count ? ", the last \(failures.count) of \(failed.all.count) kinds" : ""
         let body = all.first { $0.delivered.contact == .made }.map {

@@ -22,6 +22,8 @@ final class ClockMoves {
     private var waiting: [CheckedContinuation<Void, Never>] = []
     private var sleeper: Sleeper?
     private var sleepsForDeliveries = false
+    /// Until when the current advance waits for an application that refuses connections.
+    private var endOfRestart: ContinuousClock.Instant?
     /// The moves that were asked to stop early, at whatever instant they have reached.
     private var ended: Set<Ticket> = []
     /// The callers of `endCurrent` that wait for the current move's response.
@@ -116,6 +118,7 @@ final class ClockMoves {
     /// the deliveries, and then for the workers.
     private func advance(_ ticket: Ticket, in actor: isolated WorldActor) async -> HTTPResponse {
         var turnBegan = ContinuousClock.now
+        endOfRestart = nil
         while goesOn(ticket) {
             if let recordedEnd, let at = world.advanceProgress, (at["now"], at["fired"]) == recordedEnd {
                 await sleep()
@@ -137,6 +140,20 @@ final class ClockMoves {
         if let stopResponse { return stopResponse }
         defer { actor.worldChanged() }
         return world.endAdvance()
+    }
+
+    /// Returns true, after a pause, if a webhook of an advance should be tried again because the application may be
+    /// restarting. An advance would otherwise use up all its runs within that moment.
+    func awaitsRestart(
+        of delivery: Delivery, after delivered: Delivered, isolation: isolated (any Actor)? = #isolation
+    ) async -> Bool {
+        guard delivery.receiver == .application, delivered.contact == .failed, delivered.redirects.isEmpty,
+            world.isAdvancing
+        else { return false }
+        let end = endOfRestart ?? .now + .seconds(5)
+        endOfRestart = end
+        guard ContinuousClock.now < end else { return false }
+        return (try? await Task.sleep(for: .milliseconds(50))) != nil
     }
 
     /// Ends the current move between two instants, and returns its response; nil when there is none. Active deliveries

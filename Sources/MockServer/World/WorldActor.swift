@@ -11,7 +11,7 @@ actor WorldActor {
     private let world: World
     private let clock: WallClock
     /// If this is false, as in a replay, time moves only through ``setWall(_:)`` and no alarm rings.
-    let followsClock: Bool
+    var followsClock: Bool
     private let client: any DeliveryClient
     /// Whether a world's name in a webhook's URL leads to this world.
     private let isAlias: @Sendable (String, Delivery.ID) -> Bool
@@ -43,7 +43,6 @@ actor WorldActor {
     /// After changing the world through this, call ``worldChanged()``.
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: webhooks.numbers) }
     var openDeliveryCount: Int { webhooks.openCount }
-
     /// The requests that sleep until a webhook ends, a worker reports or the world changes.
     var sleepingRequestCount: Int { polls.sleeperCount + moves.sleeperCount + world.awaitedWebhooks }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
@@ -257,7 +256,10 @@ actor WorldActor {
         let input = begin(.webhook(delivery))
         moves.gate.webhooksInProgress[input.id] = delivery
         defer { moves.gate.webhooksInProgress[input.id] = nil }
-        let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
+        var delivered: Delivered
+        repeat {
+            delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
+        } while await moves.awaitsRestart(of: delivery, after: delivered)
         readClock()
         for each in hooks.observers { each.didSend(input, delivered, in: turn.observed) }
         return delivered

@@ -57,7 +57,6 @@ final class ServedWorld: Sendable {
             archive: instruments.archive)
         sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
         reports = WorldReports(of: name, server: recipe.statistics) { [sweep] in sweep.hasVariant }
-        replay = replayed.map { _ in ReplayClient(isReplaying: true) }
         inputFiles = instruments.inputFiles
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
@@ -70,9 +69,12 @@ final class ServedWorld: Sendable {
             statistics.add(host)
             reports.add(host)
         }
-        let client: any DeliveryClient =
-            instruments.replay == nil
-            ? FollowedClient(followers: followers, client: overHTTP) : replay ?? ReplayClient(isReplaying: false)
+        let live = FollowedClient(followers: followers, client: overHTTP)
+        let ofReplay = instruments.replay.map { _ in
+            ReplayClient(isReplaying: replayed != nil, afterwards: options.forwardTo == nil ? nil : live)
+        }
+        replay = replayed == nil ? nil : ofReplay
+        let client: any DeliveryClient = ofReplay ?? live
         if let replay { observers.append(replay) }
         let isAlias: @Sendable (String, Delivery.ID) -> Bool = { [aliases = recipe.aliases] text, _ in
             WorldName(text).map(aliases.resolve) == name

@@ -84,6 +84,7 @@ final class Worlds: Sendable {
     /// The stored worlds with running jobs follow in the background.
     func start() async {
         await find(.default)?.actor.worldChanged()
+        if let file { Task(executorPreference: LongWork.threads) { await self.rest(file) } }
         let running = registry.withLock { $0.unread.filter(\.value).keys }
         guard !running.isEmpty else { return }
         Task(executorPreference: LongWork.threads) {
@@ -272,6 +273,7 @@ final class Worlds: Sendable {
         }
         await find(.default)?.withTurn { $0.world.renewStamp() }
         file?.close()
+        defer { do { try file?.settleLogs() } catch { recipe.logger.warning("\(error)") } }
         do { try await find(.default)?.withTurn { try $0.world.closeDatabase() } } catch {
             if (error as? DatabaseError)?.isLostFile == true { return recipe.logger.error("\(error)") }
             recipe.logger.warning("keep the -wal file with the database, because it still holds data: \(error)")

@@ -7,12 +7,12 @@ struct AdvanceCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "advance", abstract: "Move the clock forward and run every job that falls due.",
         usage: "scheduler0-mock advance (<duration> | --next | --to <date>) [options]",
-        discussion: "A running clock is frozen first. Ctrl-C stops the advance at the time it has reached.")
+        discussion: "A running clock runs on from the new time. Ctrl-C stops the advance at the time it has reached.")
 
     @Argument(help: "How far to advance, such as 90s, 1h30m, 7d, 1mo or 1y6mo. Months follow the calendar in UTC.")
     var duration: String?
 
-    @Flag(help: "Advance to the next run of any job.")
+    @Flag(help: "Advance to the next run of any job, and freeze the clock there.")
     var next = false
 
     @Option(help: ArgumentHelp("Advance to this date, such as 2026-01-01T09:00:00Z.", valueName: "date"))
@@ -35,18 +35,17 @@ struct AdvanceCommand: ParsableCommand {
         let client = try remote.connect()
         // The warning is also printed if the advance is rejected because no job has a next run.
         defer { client.warnOfQuota() }
-        let isFrozen = try client.clock().isFrozen
+        let clock = try client.clock()
+        let isFrozen = clock.isFrozen
         if try !isFrozen || !client.openWebhooks().pending.isEmpty {
             // The dry run rejects a wrong target while the clock is still untouched. It also waits for the webhooks of an
             // interrupted advance, which this one must not count.
             try client.callAndWait("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
         }
         // The move begins with the freeze, so that an undo lets the clock run again.
-        let path = "clock/advance?byJob=true&undoable=\(isFrozen)"
-        if !isFrozen {
-            let now = try Remote.Clock(from: client.callAndWait("PUT", "clock?undoable=true", ["mode": "frozen"])).now
-            client.note("The clock is now frozen at \(now); \(client.hint("clock real")) restarts it.")
-        }
+        var path = "clock/advance?byJob=true&undoable=\(isFrozen)"
+        if !isFrozen { try client.callAndWait("PUT", "clock?undoable=true", ["mode": "frozen"]) }
+        if !isFrozen, !next { path += "&thenRate=\(clock.rate ?? 1)" }
         let result = try AdvanceResult(client, waitsForWorkers: waitForWorkers) {
             try Remote.Advance(from: client.callAndWait("POST", path, .object(target), showsClock: true))
         }
@@ -66,8 +65,10 @@ struct AdvanceCommand: ParsableCommand {
             client.note(
                 "After fixing the handler, use \(client.hint("resend --failed")), or go back with \(client.hint("undo"))."
             )
-        } else if !isFrozen {
-            client.note("\(client.hint("undo")) takes this advance back, and lets the clock run again.")
+        }
+        if !isFrozen {
+            let state = next ? "is now frozen, until \(client.hint("clock run"))" : "runs on from there"
+            client.note("The clock \(state); \(client.hint("undo")) takes this advance back.")
         }
     }
 

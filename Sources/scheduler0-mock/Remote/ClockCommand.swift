@@ -6,10 +6,10 @@ import WireJSON
 /// `clock`: shows or sets the clock of a running server.
 struct ClockCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "clock", abstract: "Show the clock, freeze it, or return it to real time.",
-        usage: "scheduler0-mock clock [freeze [<date>] | real] [options]")
+        commandName: "clock", abstract: "Show the clock, freeze it, let it run on, or return it to real time.",
+        usage: "scheduler0-mock clock [freeze [<date>] | run | real] [options]")
 
-    enum Action: String, CaseIterable, ExpressibleByArgument { case freeze, real }
+    enum Action: String, CaseIterable, ExpressibleByArgument { case freeze, run, real }
 
     @Argument(help: "How to set the clock.")
     var action: Action?
@@ -21,12 +21,17 @@ struct ClockCommand: ParsableCommand {
 
     func run() throws {
         guard date == nil || action == .freeze else {
-            throw CommandFailure.cannotStart("'clock real' takes no date; use 'clock freeze DATE'")
+            throw CommandFailure.cannotStart("only 'clock freeze' takes a date")
         }
         let client = try remote.connect()
-        let setting: JSON = ["mode": action == .real ? "real" : "frozen", "now": date.map(JSON.string) ?? .null]
-        let path = date == nil ? "clock" : "clock?undoable=true"
-        let clock = try action == nil ? client.clock() : Remote.Clock(from: client.callAndWait("PUT", path, setting))
+        var clock = try client.clock()
+        // A clock that runs already is left as it is.
+        if let action, action != .run || clock.isFrozen {
+            let mode = action == .freeze ? "frozen" : action == .run ? "ticking" : "real"
+            let setting: JSON = ["mode": .string(mode), "now": date.map(JSON.string) ?? .null]
+            clock = try Remote.Clock(
+                from: client.callAndWait("PUT", date == nil ? "clock" : "clock?undoable=true", setting))
+        }
         let next = clock.nextDue.map { "Next run: \($0)" } ?? "No run is planned."
         try client.print(
             clock.json,

@@ -29,7 +29,8 @@ struct JobsCommand: ParsableCommand {
         } else {
             let list = try client.jobList()
             let open = try client.openWebhooks()
-            let jobs = list.jobs.map { ListedJob($0, open: open) }.filter(filter.matches)
+            let resent: [Remote.ResentRun] = try client.call("GET", "deliveries/failed").optional("resent") ?? []
+            let jobs = list.jobs.map { ListedJob($0, open: open, resent: resent) }.filter(filter.matches)
             let total = list.total
             var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.row.json))]
             if !open.pending.isEmpty { json["pending"] = .array(open.pending.map(\.json)) }

@@ -17,9 +17,13 @@ struct ListedJob {
     let pending: Remote.PendingWebhook?
     /// The outcome of its webhook, which the server holds until the other webhooks of that instant have ended.
     let held: Remote.Run?
+    /// Whether the last run has failed, and a resend of its webhook has succeeded.
+    let isResent: Bool
 
-    init(_ row: Remote.Job, open: Remote.OpenWebhooks = .none) {
+    init(_ row: Remote.Job, open: Remote.OpenWebhooks = .none, resent: [Remote.ResentRun] = []) {
         self.row = row
+        isResent =
+            row.last?.hasFailed == true && resent.contains { $0.jobID == row.id && $0.at == row.last?.at.instant }
         pending = open.pending.first { $0.jobIDs.contains(row.id) }
         held = row.unfinished == nil ? nil : open.held.first { $0.jobID == row.id }?.run
     }
@@ -44,7 +48,9 @@ struct ListedJob {
         let next = noNextRun ?? row.next?.text ?? ""
         let texts: [String] = [
             id.description, label, "\(row.schedule) (\(row.timezone))", next + handled,
-            last.map { "\($0.at.text) \(isLastRetrying ? "retrying" : $0.outcome)" } ?? "never",
+            last.map {
+                "\($0.at.text) \(isLastRetrying ? "retrying" : $0.outcome)\(isResent ? ", resend succeeded" : "")"
+            } ?? "never",
         ]
         return texts.map { Table.Cell($0) }
     }
@@ -56,6 +62,7 @@ struct ListedJob {
         let lastRun = last.map { run in
             let outcome = run.state == "success" ? "ok" : isLastRetrying ? "retrying" : run.state
             let distance = Terminal.distance(to: run.at.instant, from: now)
+            if isResent { return Table.Cell("resent ok \(distance)", colour: Colour(failed: false)) }
             return Table.Cell("\(outcome) \(distance)", colour: Colour(failed: run.hasFailed))
         }
         return [

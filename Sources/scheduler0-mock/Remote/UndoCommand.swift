@@ -7,10 +7,10 @@ struct UndoCommand: ParsableCommand {
         commandName: "undo", abstract: "Go back to before the last move of the clock or reset.",
         discussion: """
             A move is an advance, 'clock freeze DATE', or a move in the web UI. Repeat the command to go further back. \
-            Exits 2 after a later write, unless your application made it during an advance, a run or a resend.
+            Exits 2 after a later write, unless your application made it while it handled a webhook.
             """)
 
-    @Flag(help: "Go back to before the first move since the clock was last running.")
+    @Flag(help: "Go back to before the first move since the clock last showed the real time.")
     var all = false
 
     @Flag(help: "Discard the later writes. 'redo' brings them back.")
@@ -33,7 +33,8 @@ struct UndoCommand: ParsableCommand {
         }
         if all, !result.wasReset, !history.endsWithReset, let first = history.firstTime {
             lines.append(
-                "Moves from before the clock last ran remain; \(client.hint("undo --all")) returns to \(first).")
+                "Moves from before the clock last showed the real time remain; \(client.hint("undo --all")) returns to \(first)."
+            )
         }
         client.print(result.json, or: lines.flatMap(Terminal.fitted))
     }

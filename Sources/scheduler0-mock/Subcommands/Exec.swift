@@ -59,7 +59,7 @@ struct Exec: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
-        options.world.isForTests = true
+        options.world.useDefaultOfTests()
         if let line = options.world.assumeLevel(for: command.first, environment) {
             Standard.error.write("scheduler0-mock exec: \(line)\n")
         }
@@ -143,6 +143,7 @@ struct Exec: ParsableCommand {
             "command": .array(command.map(JSON.string)),
             "url": .string(server.baseURL), "settings": options.chosenSettings,
             "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,
+            "profile": options.chosenSettings["profile"] ?? seed["settings"]?["profile"] ?? .null,
             "clock": .bool(mode == .real || now != nil || seed["clock"] != nil),
             "api": api.map { .string($0.rawValue) } ?? .null,
             "acceptDifferences": .array(differences.map(JSON.string)), "strict": .bool(isStrict),

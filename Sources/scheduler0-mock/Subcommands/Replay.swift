@@ -13,7 +13,8 @@ struct Replay: ParsableCommand {
         commandName: "replay",
         abstract: "Rebuild a world from a recording, without the application.",
         discussion: """
-            No outside address is called: webhooks get the responses in the recording.
+            No outside address is called: webhooks get the responses in the recording. With --serve --forward-to, later \
+            webhooks go to your application.
             Every step runs, and each difference is listed. In a recording of an older release, an added field or a \
             reworded message of the control API is only noted.
             Exit codes: 0 every response matches, 1 one differs, 2 the recording is damaged or incomplete.
@@ -37,6 +38,9 @@ struct Replay: ParsableCommand {
     @Option(help: "The port for --serve. (default: any free port)")
     var port: Port?
 
+    @OptionGroup(title: "After the replay, with --serve")
+    var network: NetworkFlags
+
     @OptionGroup(title: "Log")
     var log: LogFlags
 
@@ -57,8 +61,12 @@ struct Replay: ParsableCommand {
             // The variable that opens `serve` to the network must not open a replay without the same protection.
             try options.limitAccess(environment)
         }
+        guard serves || network.forwardTo == nil else { throw CommandFailure.cannotStart("--forward-to needs --serve") }
+        if serves { try network.apply(to: &options, environment) }
+        let (target, path) = (options.world.forwardTo, options.world.forwardPath)
         let verdict = try Self.replay(recording, steps: count, options) { server, verdict in
             for line in Self.lines(verdict, recording, count) { Standard.output.write(PlainText.oneLine(line) + "\n") }
+            if let target { try await server.handOver(to: target, path: path) }
             if serves { try await Self.serve(server) } else { try await server.stop() }
         }
         if !verdict.differences.isEmpty { throw CommandFailure.exit(1) }

@@ -111,7 +111,7 @@ struct Serve: ParsableCommand {
 
     private func options(_ environment: Environment) throws(CommandFailure) -> ServerOptions {
         var options = ServerOptions(world: try world.options(environment), logger: try log.logger(environment))
-        options.world.isForTests = forTests
+        if forTests { options.world.useDefaultOfTests() }
         if let value = try environment.value(host, "host") { options.host = value.name }
         if let value = try environment.value(port, "port") { options.port = value.number }
         try network.apply(to: &options, environment)

@@ -89,7 +89,7 @@ struct Sweep: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .error))
         options.port = 0
-        options.world.isForTests = true
+        options.world.useDefaultOfTests()
         try network.apply(to: &options, environment)
         try https.apply(to: &options, environment)
         let folder = try RecordingFolder(save, environment)

@@ -8,7 +8,9 @@ import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from typing import Optional, TypeVar
+from urllib.parse import quote
 
 from . import frameworks
 from .addresses import keep_redirect, restore_redirected
@@ -30,6 +32,8 @@ _PAIR, _PAIR_SECONDS = "x-mock-pair", 2
 _ORIGIN = "x-mock-origin"
 #: If the world sets a webhook timeout, this header holds it in milliseconds, or `none`.
 _TIMEOUT = "x-mock-timeout"
+#: This header of a response names the handler's exception, which a framework's error page does not.
+_ERROR = "x-mock-error"
 _USUAL_TIMEOUT = 30_000
 #: A receiver keeps this many exceptions, and drops the oldest.
 MOST_ERRORS = 100
@@ -127,8 +131,11 @@ class Receiver:
 
         def release(is_last: bool) -> None:
             handling.release()
-            if handling.response:
-                connection.respond(keep_redirect(handling.response, webhook, executor_host, self.url), is_last)
+            if response := handling.response:
+                if handling.errors:
+                    error = (_ERROR, quote(_headline(handling.errors[0])[:_LONGEST_ERROR // 4]))
+                    response = replace(response, headers=[*response.headers, error])
+                connection.respond(keep_redirect(response, webhook, executor_host, self.url), is_last)
 
         def release_early() -> None:
             handling.wait_for_response(margin)

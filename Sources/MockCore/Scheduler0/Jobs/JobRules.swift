@@ -182,6 +182,7 @@ struct JobRules {
         let advice =
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
             + "follow_clock() in a running application, or sync_time=True in pytest."
+        api.shared.hasDateOfRealClock = true
         api.shared.hints.append("\(cause). \(advice)")
         let sentence =
             "\(cause) (\(name) is \(date); the world is at \(clock.now)), and the real server rejects past dates"

@@ -188,6 +188,7 @@ enum Jobs {
     private static func noteStop(of id: Int64, _ request: Request) throws {
         try StandingWarnings(api: request.api, db: request.db).withdraw(.runsAfterEndDate, .reportsCrashServer, of: id)
         request.api.quirkState.reportedJobs.remove(id)
+        try QuotaStops(api: request.api, db: request.db).forget(job: id)
     }
 
     private static func isDeletedByFault(_ id: Int64, _ request: Request) throws -> Bool {

@@ -1,3 +1,4 @@
+import CivilTime
 import WireJSON
 
 extension Remote {
@@ -81,6 +82,17 @@ extension Remote {
             held = try field.optional("held") ?? []
         }
 
+    }
+
+    /// A failed run whose webhook has since been resent with success.
+    struct ResentRun: ResponseValue {
+        let jobID: JobID
+        let at: Instant
+
+        init(from field: ResponseField) throws {
+            jobID = try field.required("jobId")
+            at = try field.required("at", as: Time.self).instant
+        }
     }
 
     /// A webhook that its receiver is still handling.

@@ -30,7 +30,7 @@ extension Remote {
 
         var description: String {
             guard mode == "ticking", let rate else { return "\(now) (\(mode))" }
-            return "\(now) (\(mode) at \(rate)x)"
+            return rate == 1 ? "\(now) (running)" : "\(now) (\(mode) at \(rate)x)"
         }
     }
 
