@@ -110,13 +110,13 @@ class PageTests(InBrowser):
         expect(page.locator("#now")).to_have_text("10:15:00")
         self.assertEqual(self.now(), "2026-01-05T10:15:00Z")
 
-    def test_a_clock_that_runs_is_stopped_where_it_is_moved_to(self):
+    def test_a_clock_that_runs_goes_on_from_where_it_is_moved_to(self):
         self.world.job("tea", "0 9 * * *")
         page = self.live()
         expect(page.locator("#mode")).to_have_value("real")
         page.click("[data-move=P1D]")
         expect(page.locator("#say")).to_contain_text("Ran 1 run")
-        expect(page.locator("#mode")).to_have_value("frozen")
+        expect(page.locator("#mode")).to_have_value("running")
         with page.expect_response(lambda each: each.request.method == "PUT" and each.url.endswith("/clock")):
             page.select_option("#mode", "real")
         expect(page.locator("#mode")).to_have_value("real")
@@ -269,8 +269,8 @@ class PageTests(InBrowser):
         expect(row).to_contain_text("createJobs")
         row.click()
         # The violation stands beside the value it is about.
-        expect(page.locator("pre .noted")).to_contain_text('"retryMax": 50')
-        expect(page.locator("pre .noted em")).to_contain_text("at most 15")
+        expect(page.locator("pre .noted").last).to_contain_text('"retryMax": 50')
+        expect(page.locator("pre .noted").last).to_contain_text("at most 15")
 
     def test_jobs_that_are_gone_leave_the_page(self):
         project = self.world.call("POST", "/api/v1/projects", {"name": "shop", "description": "tea", "createdBy": "ada"}, KEY)["data"]["id"]

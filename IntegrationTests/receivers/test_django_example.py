@@ -52,7 +52,7 @@ def test_its_tests_pass_and_leave_the_development_server_alone(project):
     with Server() as development:
         point_env_file_at(development.url)
         output = run(sys.executable, "-m", "pytest", "-p", "scheduler0_mock.pytest_plugin").stdout
-        assert " 5 passed in " in output and development.world().requests() == []
+        assert " 6 passed in " in output and development.world().requests() == []
         assert "No changes" in manage("makemigrations", "--check").stdout
 
 

@@ -38,8 +38,8 @@ def with_csrf(settings):
 
 
 @pytest.mark.parametrize("application, status, response, traceback", [
-    (lambda settings: with_flask(lambda: flask.request.json["data"]), 500, "Internal Server Error", "KeyError: 'data'"),
-    (lambda settings: with_flask(lambda: None), 500, "Internal Server Error", "did not return a valid response"),
+    (lambda settings: with_flask(lambda: flask.request.json["data"]), 500, "KeyError: 'data'", "KeyError: 'data'"),
+    (lambda settings: with_flask(lambda: None), 500, "TypeError: The view", "did not return a valid response"),
     (with_validation, 422, "Field required", ""),
     (with_csrf, 403, "CSRF verification failed", ""),
 ], ids=["raises", "returns nothing", "validation", "csrf"])

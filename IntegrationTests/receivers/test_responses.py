@@ -177,6 +177,7 @@ def after_flask_response(work):
     after_fastapi, after_flask, after_quart, after_mounted_quart, after_dispatched_quart, after_another_task_of_quart,
     after_starlette_response, after_litestar_response, after_flask_response,
 ])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_the_clock_waits_for_background_work_and_its_exception_fails_no_run(scheduler0_mock, after):
     seen = []
 

@@ -16,7 +16,7 @@ struct ServeTests {
         let result = try await program.result(within: .seconds(10))
         #expect(result.exitCode == 0)
         #expect(result.output == "scheduler0-mock listening on \(baseURL)\n")
-        #expect(result.error == "")
+        #expect(result.error.split(separator: " ").dropFirst() == ["notice", "profile", "lenient\n"])
         try FileManager.default.removeItem(atPath: file)
     }
 

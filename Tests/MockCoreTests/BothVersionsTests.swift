@@ -34,7 +34,9 @@ import WireJSON
             ("PT0S", [:], nil), ("PT0S", ["data": "new", "status": "active"], nil), ("PT0S", ["retryMax": 0], nil),
             ("P2D", ["startDate": .null], nil), ("P2D", ["startDate": "0001-01-01T00:00:00Z"], nil),
             ("PT0S", ["spec": .null], "spec, which"), ("PT0S", ["data": .null], "data, which"),
-            ("PT0S", ["data": ""], "data, which"), ("PT0S", ["retryMax": .null], "retryMax, which"),
+            ("PT0S", ["data": ""], "only one version clears"),
+            ("PT0S", ["endDate": "0001-01-01T00:00:00Z"], "only one version clears"),
+            ("PT0S", ["retryMax": .null], "retryMax, which"),
             ("PT0S", ["status": .null], "status, which"), ("PT0S", ["startDate": .null], "startDate, which"),
             ("PT0S", ["endDate": .null], "endDate, which"),
             ("PT0S", ["spec": .null, "startDate": .null], "400: either spec"), ("P2D", [:], "400: job start date"),
@@ -49,6 +51,14 @@ import WireJSON
         let found = finding(response)
         #expect(response.status == 200 && found?.failsTest == words.map { _ in true })
         if let words, let found { #expect("\(found.sentence) \(found.instead)".contains(words)) }
+    }
+
+    @Test(arguments: ["0001-01-01T00:00:00Z", .null] as [JSON])
+    func anEmptyEndKeepsTheStoredOne(end: JSON) throws {
+        let test = try world()
+        let job = test.soundJob(Self.whole)
+        let response = test.call("PUT", "/jobs/\(job)", ["projectId": 123, "modifiedBy": "me", "endDate": end])
+        #expect(response.data["endDate"] == "2026-02-01T09:00:00Z")
     }
 
     @Test func aFieldThatWasNeverSetMayBeOmittedAndSoMayAllInTheMocksOwnPause() throws {

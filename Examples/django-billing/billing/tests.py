@@ -46,6 +46,11 @@ class OneCustomerTests(WorldTestCase):
         self.world.advance(to=january(6))
         assert (len(self.world.deliveries()), Invoice.objects.count()) == (2, 1)
 
+    def test_two_runs_with_one_key_make_two_invoices(self) -> None:
+        self.world.fault("lost-result", times=1)
+        self.world.advance("1mo")
+        assert Invoice.objects.count() == 4
+
 
 class NoCustomerTests(WorldTestCase):
     def test_nothing_runs(self) -> None:

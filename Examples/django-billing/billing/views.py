@@ -14,10 +14,9 @@ from . import jobs
 def due(request: HttpRequest) -> HttpResponse:
     if not compare_digest(request.headers.get("X-Webhook-Secret", "").encode(), settings.WEBHOOK_SECRET.encode()):
         return HttpResponse("wrong webhook secret", status=403)
-    webhook = json.loads(request.body)
-    data = json.loads(webhook["job"]["data"])
+    data = json.loads(json.loads(request.body)["job"]["data"])
     if "renew" in data:
-        jobs.renew(data["renew"], run=f"{webhook['job']['id']}@{webhook['lastExecutionDateTime']}")
+        jobs.renew(data["renew"])
     else:
         jobs.remind(data["remind"])
     return HttpResponse(status=204)

@@ -232,6 +232,8 @@ def test_an_advance_that_a_reset_ends_with_webhooks_still_waiting_replays(cli, p
             server.world().fault("webhook-status", where={"job": 3})
             with subprocess.Popen([program, "advance", "1d", "--url", server.url], stdout=subprocess.DEVNULL):
                 assert called.wait(60)
+                # The fault's failure waits for no handler.
+                assert [row.status for row in server.world().deliveries(at_least=1, within=20)] == [500]
                 server.world().call("POST", "reset")
             cli("save", "bug.json", "--url", server.url)
         resume.set()

@@ -10,13 +10,14 @@ from support.cluster_stand_in import LOGIN, PASSWORD, Request, gateway, mock, ru
 SCOPES = {"admin": ["admin"], "plain": ["read", "write", "execute"], "reader": ["read"], "writer": ["write"]}
 LOGINS = {"operator": PASSWORD, **{key: ["--api-key", key, "--api-secret", "secret"] for key in SCOPES}}
 USER, BYSTANDER = 2, 3
-SINGLE = ["Voter", "Nonvoter"]
-SEVERAL = ["Voter", "Voter", "Voter"]
 
 
 @pytest.fixture
 def cluster(tmp_path):
-    """Yields a function that runs a command in the user's account, which only the variable names."""
+    """Yields a function that runs a command in the user's account, which only the variable names.
+
+    The health check shows three voters, which is no proof that jobs are safe.
+    """
     seed = {
         "accounts": [{"id": 1}, {"id": USER, "executionCount": 20}, {"id": BYSTANDER}],
         "credentials": [
@@ -33,8 +34,8 @@ def cluster(tmp_path):
     }
     (tmp_path / "seed.json").write_text(json.dumps(seed))
 
-    def command(name, login, *options, voters=SINGLE, account=USER):
-        with gateway(with_voters(url, voters)) as front:
+    def command(name, login, *options, account=USER):
+        with gateway(with_voters(url)) as front:
             options += ("--profile", "server") * (name == "contract")
             result = run(name, "--base-url", front.url, *LOGINS[login], *options, SCHEDULER0_ACCOUNT_ID=str(account))
         result.writes = [f"{r.method} {r.path}" for r in front.requests if r.method not in ("GET", "HEAD", "OPTIONS")]
@@ -62,30 +63,22 @@ def everything(url):
 def cases():
     for command in ("contract", "calibrate"):
         for login in LOGINS:
-            for voters in (SINGLE, SEVERAL):
-                is_quick = (command, login, voters) == ("calibrate", "operator", SINGLE)
-                name = f"{command}-{login}-{'single' if voters == SINGLE else 'several'}"
-                yield pytest.param(command, login, voters, id=name, marks=[] if is_quick else pytest.mark.slow)
+            is_quick = (command, login) == ("calibrate", "operator")
+            yield pytest.param(command, login, marks=[] if is_quick else pytest.mark.slow)
 
 
-@pytest.mark.parametrize("command, login, voters", list(cases()))
-def test_a_default_run_leaves_everything_as_it_was(cluster, command, login, voters):
+@pytest.mark.parametrize("command, login", list(cases()))
+def test_a_default_run_leaves_everything_as_it_was(cluster, command, login):
     before = everything(cluster.url)
-    result = cluster(command, login, voters=voters)
+    result = cluster(command, login)
     assert everything(cluster.url) == before
-    has_jobs = voters == SEVERAL and login not in ("reader", "writer")
-    if (command, login, voters) != ("calibrate", "writer", SEVERAL):
-        assert result.returncode == (0 if has_jobs else 2), result.stdout + result.stderr
-    if voters == SINGLE:
-        assert not {"POST /jobs", "POST /ai/schedule"} & set(result.writes)
-        assert "--test-cluster" in result.stderr.splitlines()[-1]
-    assert ("POST /jobs" in result.writes) or not has_jobs
+    assert result.returncode == 2 and "--test-cluster" in result.stderr.splitlines()[-1], result.stdout + result.stderr
+    assert not {"POST /jobs", "POST /ai/schedule"} & set(result.writes)
 
 
-@pytest.mark.parametrize("voters", [SINGLE, SEVERAL])
-def test_no_jobs_gives_a_verdict_on_the_rest_and_names_what_it_left_out(cluster, voters):
+def test_no_jobs_gives_a_verdict_on_the_rest_and_names_what_it_left_out(cluster):
     options = ["--only", "paging,jobs,runs,schedule", "--no-jobs"]
-    result = cluster("contract", "operator", *options, voters=voters)
+    result = cluster("contract", "operator", *options)
     assert result.returncode == 0, result.stdout + result.stderr
     assert re.search(r"^GREEN: .*left out by --no-jobs: .*jobs, paging, runs", result.stdout, re.MULTILINE)
     assert not {"POST /jobs", "POST /ai/schedule"} & set(result.writes)
@@ -126,9 +119,14 @@ def test_a_test_cluster_does_not_excuse_missing_jobs(cluster, login, account, re
     assert result.returncode == 2 and re.search(f"^INCOMPLETE: .*{remedy}", result.stdout, re.MULTILINE)
 
 
-def test_a_profile_file_can_allow_jobs_on_a_single_node(cluster, tmp_path):
+@pytest.fixture
+def cured(tmp_path):
     (tmp_path / "profile.json").write_text('{"quirks": {"running-jobs-are-requeued": false}}')
-    result = cluster("contract", "plain", "--only", "batches", "--profile-file", tmp_path / "profile.json")
+    return ["--profile-file", tmp_path / "profile.json"]
+
+
+def test_a_profile_file_can_allow_jobs(cluster, cured):
+    result = cluster("contract", "plain", "--only", "batches", *cured)
     assert result.returncode == 0 and "POST /jobs" in result.writes
 
 
@@ -147,19 +145,19 @@ def test_calibrate_keeps_the_file_if_it_could_create_no_job(cluster, tmp_path):
 
 
 @pytest.mark.parametrize("login, reason", [("plain", "this login cannot read"), ("admin", "the account has only 20")])
-def test_no_job_runs_unless_the_quota_is_known_to_suffice(cluster, login, reason):
+def test_no_job_runs_unless_the_quota_is_known_to_suffice(cluster, cured, login, reason):
     before = everything(cluster.url)
-    result = cluster("contract", login, "--run-jobs", "--only", "runs,executions,local-executors", voters=SEVERAL)
+    result = cluster("contract", login, "--run-jobs", "--only", "runs,executions,local-executors", *cured)
     assert re.search(f"GREEN: .*whether jobs run .*{reason}", result.stdout), result.stdout
     assert everything(cluster.url) == before
 
 
-def test_executions_are_spent_if_the_quota_suffices(cluster):
+def test_executions_are_spent_if_the_quota_suffices(cluster, cured):
     before = everything(cluster.url)
-    result = cluster("contract", "admin", "--run-jobs", "--only", "executions", voters=SEVERAL)
+    result = cluster("contract", "admin", "--run-jobs", "--only", "executions", *cured)
     assert result.returncode == 0 and everything(cluster.url) != before
 
 
 def test_an_unknown_account_is_no_verdict_on_the_server(cluster):
-    result = cluster("contract", "operator", account=9999, voters=SEVERAL)
+    result = cluster("contract", "operator", account=9999)
     assert result.returncode == 2 and "the server has no account 9999" in result.stderr, result.stdout + result.stderr

@@ -146,6 +146,15 @@ def test_schedules_do_not_put_the_rows_ahead(cluster):
     assert (result.returncode, node.highest_lead) == (0, 0) and node.rows
 
 
+def test_the_unpatched_server_gets_no_lead_and_is_not_taken_for_cured(cluster):
+    node = RestartedNode(node_2026(cluster), is_patched=False)
+    result, _ = through(node, "contract", *OPERATOR, *SERVER, "--only", "schedule")
+    assert (result.returncode, node.highest_lead) == (0, 0) and "do not undo that" in result.stdout, result.stdout
+    node.add_row(age=100)
+    result, _ = through(node, "contract", *OPERATOR, *SERVER, "--only", "projects")
+    assert result.returncode == 2 and "is 1 ahead of its tasks" in result.stderr and "do not lower" in result.stderr
+
+
 def test_a_plain_key_is_told_what_may_have_ended_the_node(cluster):
     node = RestartedNode(node_2026(cluster), lead=2)
     result, _ = through(node, "contract", *plain_key(cluster), *SERVER, "--test-cluster", "--only", "jobs")

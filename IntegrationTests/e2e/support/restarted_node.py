@@ -10,9 +10,10 @@ from support.cluster_stand_in import envelope
 class RestartedNode:
     """The `respond` of a gateway in front of a new mock, so that the mock's task IDs are this node's."""
 
-    def __init__(self, respond, lead=0, age=0):
+    def __init__(self, respond, lead=0, age=0, is_patched=True):
         """The newest of `lead` rows is `age` seconds old, and its job is being called until it is a minute old."""
         self.respond, self.tasks, self.rows = respond, 0, []
+        self.is_patched = is_patched
         self.highest_lead, self.has_crashed, self.busy_until = 0, False, {}
         for _ in range(lead):
             self.add_row(age)
@@ -40,6 +41,6 @@ class RestartedNode:
         if route == "POST /jobs":
             self.tasks += 1
             self.has_crashed = time.time() < self.busy_until.get(self.tasks, 0)
-            if any(job.get("status") != "inactive" for job in json.loads(request.body)):
+            if not self.is_patched or any(job.get("status") != "inactive" for job in json.loads(request.body)):
                 self.add_row()
         return response

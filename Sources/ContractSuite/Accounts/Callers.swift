@@ -83,12 +83,15 @@ enum SkipReason {
 
     static let jobsLeftOut = "needs a job, which --no-jobs leaves out"
 
+    static let incurableLead =
+        "it would put the job queue ahead of its tasks, and inactive jobs do not undo that on this server"
+
     static func needsTestCluster(_ cost: Reach.Cost) -> String {
         let harm =
             switch cost {
             case .account: "could leave an account behind"
             case .model: "uses your monthly AI quota"
-            case .job: "creating jobs can crash a single node that has been restarted"
+            case .job: "creating jobs can crash a node that has been restarted"
             }
         return "\(harm): pass --test-cluster if the cluster is for testing and nobody needs it meanwhile"
     }

@@ -39,11 +39,6 @@ struct ServerCheck: Sendable {
             )
         }
         if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
-        // Only a single node queues the jobs of earlier batches again. Inferred: observed 8 (C2).
-        let members = RawResponse(health).data["raftStats"]?["latest_configuration"]?.stringValue ?? ""
-        if members.ranges(of: "Suffrage:Voter").count > 1 {
-            recorder.state.withLock { $0.permissions.survivesNewJobs = true }
-        }
         return client
     }
 

@@ -13,7 +13,6 @@ extension Probe {
             .explains(
                 row: 18, "a cron spec of five fields begins with seconds, so that 7 is a month",
                 [.init("job-rules: a job with weekday 7 in five fields is refused", .status(400, found: 202))]),
-        rejects("five-fields-refused", "with the spec `0 9 * * MON`", ["spec": "0 9 * * MON"], .error(400, "spec")),
         specs("cron-library-syntax", accepted: "0 0 9, * * *", rejected: "@daily "),
         rejects("executor-required", "without executorId", ["executorId": .null], .error(400, "executor"))
             .explains(

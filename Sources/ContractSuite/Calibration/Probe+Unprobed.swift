@@ -4,6 +4,7 @@ import ContractReport
 extension Probe {
     static let withoutExperiment: [Probe] = [
         undecided("retries-of-retries", "needs a job that runs and calls a receiver"),
+        undecided("five-fields-refused", "follows from cron-seconds-first"),
         undecided("attempts-are-paid", "needs a job that runs and calls a receiver"),
         undecided("idle-jobs-stay-idle", "needs a job's run time to pass"),
         undecided("no-leases", "needs a job's run time to pass"),

@@ -105,15 +105,12 @@ extension Session {
 }
 
 extension Calibration {
-    /// API level 1.2 implies the behaviour of two quirks. If one is absent, the level is 1.0; if both show, only the
+    /// API level 1.2 implies the behaviour of one quirk. If that is absent, the level is 1.0; otherwise only the
     /// response to a prompt tells the levels apart.
     fileprivate mutating func settleAPILevel(promptLevel: String?) {
-        let implied = ["scopes-required", "plaintext-secret-only"]
-        apiLevel = implied.contains { results[$0]?.outcome == .absent } ? "1.0" : promptLevel
-        guard apiLevel != "1.0" else { return }
-        for quirk in implied {
-            guard let result = results[quirk], result.outcome == .present else { continue }
-            results[quirk] = Result(.presentOrNewerAPI, "\(result.reason), but API level 1.2 does the same")
-        }
+        let implied = "plaintext-secret-only"
+        apiLevel = results[implied]?.outcome == .absent ? "1.0" : promptLevel
+        guard apiLevel != "1.0", let result = results[implied], result.outcome == .present else { return }
+        results[implied] = Result(.presentOrNewerAPI, "\(result.reason), but API level 1.2 does the same")
     }
 }

@@ -8,7 +8,7 @@ import WireJSON
 ///
 /// A single node numbers its tasks and its queue rows. Creating task n queues the jobs of row n again, and a job that
 /// is being called then can end the node. The *lead* is the highest row's ID minus the newest task's. At 0 or below
-/// nothing happens, and a batch of inactive jobs lowers it by one. None of these requests is part of the report.
+/// nothing happens. A batch of inactive jobs lowers it by one, but only in the patched server. None of these requests is part of the report.
 final class QueueLead {
     static let possibleCause =
         "a possible cause: a node that has been restarted ends if jobs are created while it calls a one-time job "
@@ -21,16 +21,25 @@ final class QueueLead {
     private let test: TestContext
     private var job: JobCreate?
     private var hasFailed = false
+    /// Whether an inactive job gets a row too, and so does not lower the lead. It is nil until `lower` has looked.
+    /// Observed: observed 15.
+    private(set) var isIncurable: Bool?
 
     init(_ test: TestContext) { self.test = test.unrecorded }
 
     /// Brings the lead to 0, if it can be measured. It throws if another client creates jobs meanwhile.
     func catchUp() async throws(CouldNotRun) {
-        guard let (newest, task) = await measure(), newest.id > task.id else { return }
-        var lead = newest.id - task.id
+        guard let (newest, task) = await measure() else { return }
+        var lead = newest.id - task.id + (isIncurable == true ? 1 : 0)
+        guard lead > 0 else { return }
         let age = newest.date.flatMap { date in task.dateCreated?.instant.map { ($0 - date).milliseconds / 1_000 } }
         let seconds = Self.idleSeconds - min(max(age ?? 0, 0), Self.idleSeconds)
         let state = "the node's job queue is \(lead) ahead of its tasks, as after a restart"
+        if isIncurable == true {
+            let reason = "\(state), and inactive jobs do not lower that on this server, so this run could end the node"
+            guard !test.options.mayHarm else { return warn(reason) }
+            throw CouldNotRun("\(reason). Pass --no-jobs, or use a node that has never been restarted")
+        }
         if seconds > 0 { test.options.inform("\(state); waiting \(seconds) s, until no job of it should be running") }
         let end = ContinuousClock.now + .seconds(seconds)
         while lead > 0, !Task.isCancelled {
@@ -70,7 +79,10 @@ final class QueueLead {
     /// Creates one inactive job, and returns its task. It returns nil if that fails, and for the mock.
     @discardableResult
     func lower() async -> AsyncTask? {
-        guard !hasFailed, !test.permissions.isMock, test.options.guardsRestartedNode else { return nil }
+        guard !hasFailed, isIncurable != true, !test.permissions.isMock, test.options.guardsRestartedNode else {
+            return nil
+        }
+        let before = isIncurable == nil ? await highestRow() : nil
         let task = try? await Self.twice {
             var job = if let job { job } else { try await JobFixture(test).job() }
             job.status = .inactive
@@ -78,8 +90,18 @@ final class QueueLead {
             return try await test.finishedTask(test.submit([job], by: test.client), by: test.client)
         }
         hasFailed = task == nil
+        if let before, !hasFailed { isIncurable = await hasGainedOneRow(since: before) }
         return task
     }
+
+    /// Another client's rows would keep coming.
+    private func hasGainedOneRow(since before: Int64) async -> Bool {
+        guard await highestRow() == before + 1 else { return false }
+        try? await Task.sleep(for: .seconds(1))
+        return await highestRow() == before + 1
+    }
+
+    private func highestRow() async -> Int64? { try? await newestRow()?.id ?? 0 }
 
     /// Returns nil if the queue has no row, and throws if the rows cannot be read.
     private func newestRow() async throws -> Row? {

@@ -6,7 +6,7 @@ enum Reach: Equatable, Sendable {
         case account
         /// A text for a model or the classifier, which uses a monthly quota.
         case model
-        /// A job, whose creation can end a single node that has been restarted.
+        /// A job, whose creation can end a node that has been restarted.
         case job
     }
 
@@ -45,8 +45,8 @@ struct Permissions: Sendable {
     let mayHarm: Bool
     let leavesJobsOut: Bool
     private let hasAccountOption: Bool
-    /// Whether the server has several voters, or the user has said that a restart does not endanger it.
-    var survivesNewJobs: Bool
+    /// Whether the user has said that a restart does not endanger the server.
+    private let survivesNewJobs: Bool
     /// Why the run might exhaust the execution quota of the user's account, or nil if it has read that it cannot.
     var quotaRisk: String? = SkipReason.unreadableQuota
     var hasOwnAccount = false

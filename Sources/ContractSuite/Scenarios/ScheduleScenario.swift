@@ -18,7 +18,11 @@ enum ScheduleScenario {
                 try await party.client.scheduleFromPrompt(request(test))
             }
         }
-        try await success(party, lead, test)
+        if lead.isIncurable == true {
+            test.skip("a sentence becomes jobs", "scheduleFromPrompt", because: SkipReason.incurableLead)
+        } else {
+            try await success(party, lead, test)
+        }
         try await refusals(party, lead, test)
     }
 
@@ -138,7 +142,8 @@ enum ScheduleScenario {
             }
         }
         try await refused.checkLateCost()
-        guard let poor = try await test.emptyAccount(for: .poor) else { return }
+        // The real server needs no token, and so would accept this request.
+        guard lead.isIncurable != true, let poor = try await test.emptyAccount(for: .poor) else { return }
         try await test.check("without tokens nothing is scheduled", "scheduleFromPrompt") {
             _ = try await test.localExecutor(of: poor.client)
             await lead.lower()

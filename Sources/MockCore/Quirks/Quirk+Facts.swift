@@ -18,12 +18,14 @@ extension Quirk {
                 server: "A job without startDate runs immediately and then follows its spec. Its startDate is the "
                     + "creation time in Z, so outside UTC the first PUT moves it, and can return 400.",
                 instead: "Send a startDate that matches the spec.",
+                avoidedBy: "create",
                 verdict: .warns, changesRuns: true, evidence: .unlike2024("the first run follows the spec"))
         case .firstRunAtStartDate:
             QuirkFacts(
                 [75], "A recurring job follows its spec from startDate on.",
                 server: "A job first runs at startDate, even if that time does not match the spec.",
                 instead: "Send a startDate that matches the spec.",
+                avoidedBy: "create",
                 changesRuns: true, evidence: .unlike2024("it ignores startDate and endDate"))
         case .zuluDatesAreLocal:
             QuirkFacts(
@@ -31,21 +33,24 @@ extension Quirk {
                 server: "A job's date that ends in Z is read as local time in the job's time zone. `+00:00` is stored "
                     + "as Z, so the next PUT moves it.",
                 instead: "Send dates with the offset of the job's time zone: `2026-01-01T09:00:00-05:00`.",
+                avoidedBy: "create",
                 changesRuns: true)
         case .plannedRunStays:
             QuirkFacts(
                 [77], "Changing a job's dates or time zone takes effect immediately.",
                 server: "An update does not move the run that is already scheduled, and a new startDate affects no "
                     + "run at all.",
-                instead:
-                    "To reschedule a job, delete it and create a new one with a startDate. Without one, it runs at once.",
+                instead: "To reschedule a job, create a new one with a startDate, and delete the old one.",
+                avoidedBy: "change_schedule",
                 verdict: .warns, changesRuns: true)
         case .idleJobsStayIdle:
             QuirkFacts(
                 [78], "A reactivated job runs again.",
                 server: "A job that has ended, was created inactive, or became due while it was inactive or had "
-                    + "a local executor, does not run until the server restarts.",
-                instead: "Create a new job with a startDate instead of reactivating an inactive one.",
+                    + "a local executor, does not run until the server restarts. A pause "
+                    + "across a restart or during retries also costs runs.",
+                instead: "To pause a job, delete it, and later create it again with a startDate.",
+                avoidedBy: "pause",
                 verdict: .warns, changesRuns: true)
         case .retriesOfRetries:
             QuirkFacts(
@@ -53,8 +58,8 @@ extension Quirk {
                 server: "A run has up to retryMax + 1 attempts (one for a one-time job). Each makes up to retryMax "
                     + "+ 1 webhook calls and logs one execution. From the second, lastExecutionStatus is "
                     + "`failed`.",
-                instead:
-                    "Make the receiver idempotent, keep retryMax small, and do not count calls by failed executions.",
+                instead: "Keep retryMax small, and do not count calls by failed executions. Let the handler "
+                    + "recognise a repeat, as `first_delivery` in Examples/safe-jobs does.",
                 changesRuns: true, evidence: .unlike2024("it has no retryMax and does not retry a 500"))
         case .attemptsArePaid:
             QuirkFacts(
@@ -85,12 +90,14 @@ extension Quirk {
                 [7], "executorId is optional.",
                 server: "A job without executorId is rejected with 400.",
                 instead: "Send executorId with each job.",
+                avoidedBy: "create",
                 reproduced: .from(.realistic), verdict: .warns)
         case .jobCreatorRequired:
             QuirkFacts(
                 [43], "createdBy is optional.",
                 server: "A job without createdBy is rejected with 400.",
                 instead: "Send createdBy with each job.",
+                avoidedBy: "create",
                 reproduced: .from(.realistic), verdict: .warns)
         case .pastDatesRefused:
             QuirkFacts(
@@ -99,12 +106,14 @@ extension Quirk {
                     + "request arrives.",
                 instead: "Send a startDate and endDate in the future. To run a job now, start it a few seconds from "
                     + "now.",
+                avoidedBy: "create",
                 reproduced: .from(.realistic), verdict: .warns, evidence: .unlike2024("it accepts past dates"))
         case .datesNeedOffset:
             QuirkFacts(
                 [72], "Dates without a UTC offset or a time are not mentioned.",
                 server: "A date of a job or test invocation without a UTC offset or a time is rejected with 422.",
                 instead: "Send full RFC 3339 dates: `2026-01-01T09:00:00+01:00`.",
+                avoidedBy: "create",
                 evidence: .run)
         case .retryMaxThree:
             QuirkFacts(
@@ -117,8 +126,8 @@ extension Quirk {
             QuirkFacts(
                 [43], "PUT can change a job's spec.",
                 server: "A PUT with a different spec is rejected with 400.",
-                instead:
-                    "To change the spec, delete the job and create a new one with a startDate. Without one, it runs at once.",
+                instead: "To change the spec, create a new job with a startDate, and delete the old one.",
+                avoidedBy: "change_schedule",
                 reproduced: .from(.realistic), verdict: .warns,
                 evidence: .partlyRun("it keeps the spec but returns 200"))
         case .updateNeedsProject:
@@ -126,6 +135,7 @@ extension Quirk {
                 [22], "PUT /jobs/{id} requires only modifiedBy and can move the job to another project.",
                 server: "A job's PUT without projectId is rejected with 404. The project never changes.",
                 instead: "Send the job's current projectId with each PUT.",
+                avoidedBy: "change_data",
                 reproduced: .from(.realistic), verdict: .warns,
                 evidence: .partlyRun("it keeps the project but does not require projectId"))
         case .deletedJobsReadable:
@@ -134,12 +144,14 @@ extension Quirk {
                 server: "GET still returns a deleted job, with deletedBy and dateModified. It has no status, or "
                     + "`deleted` if its project was deleted. A second DELETE returns 204.",
                 instead: "Treat a job that has deletedBy as deleted.",
+                avoidedBy: "get",
                 reproduced: .from(.realistic), evidence: .unlike2024("it returns 404"))
         case .deletedJobsComeBack:
             QuirkFacts(
                 [70], "A deleted job cannot be updated.",
                 server: "PUT restores a deleted job.",
-                instead: "Do not send PUT for a job that may have been deleted.",
+                instead: "Read the job first, and send no PUT if it has deletedBy.",
+                avoidedBy: "change_data",
                 changesRuns: true, evidence: .unlike2024("it returns 404"))
         case .deletedOwnersAccepted:
             QuirkFacts(
@@ -157,8 +169,8 @@ extension Quirk {
                 [28], "GET /async-tasks/{id} waits for the task to finish and returns it with its output.",
                 server: "A GET that had to wait for a task returns state 1 or state 2 with empty output and a "
                     + "dateCreated in year 1.",
-                instead: "Poll until the state is 3, or the state is 2 and the output is not empty. The public "
-                    + "source has fixed the empty output of state 2, but the hosted service may still have it.",
+                instead: "Poll until the state is 3, or the state is 2 and the output is not empty.",
+                avoidedBy: "create",
                 verdict: .silent, evidence: .run)
         case .unknownExecutorIsZero:
             QuirkFacts(
@@ -666,8 +678,7 @@ extension Quirk {
                 [128], "A job can be changed or deleted during its last run.",
                 server: "After its last run, a job is stored as it was before that run, but inactive. A change during "
                     + "the run is lost, and a deleted job returns.",
-                instead: "Wait until the job is inactive, and only then delete it or create the next one. If the "
-                    + "server has been restarted, first cure it with inactive jobs, as differences.md describes.",
+                instead: "Wait until the job is inactive, and only then delete it or create the next one.",
                 changesRuns: true)
         case .quotaCheckedAfterAttempt:
             QuirkFacts(
@@ -738,14 +749,16 @@ extension Quirk {
                 [140], "A job can be listed as soon as POST /jobs has returned 202.",
                 server: "A task creates the jobs after the 202, so the next list usually lacks them.",
                 instead: "Poll GET /async-tasks/{id} until its state is 2, and only then list the jobs.",
+                avoidedBy: "create",
                 reproduced: .from(.realistic), verdict: .silent, isSwept: false)
         case .updateReplacesJob:
             QuirkFacts(
                 [141], "PUT /jobs/{id} changes only the fields that it names.",
                 server: "A job's PUT erases the data, retryMax and dates that it omits, and resumes a paused job "
                     + "unless it has the status. It returns 400 for a past date, and without spec and startDate.",
-                instead: "Read the job, and send its spec, data, retryMax, status and future dates again, with the "
-                    + "offset of its time zone. Omit a past startDate.",
+                instead: "Read the job, and send modifiedBy with its projectId, spec, data, retryMax, status and "
+                    + "future dates, with the offset of its time zone. Omit a past startDate, which that server then erases.",
+                avoidedBy: "change_data",
                 reproduced: .byName, verdict: .fails(from: .realistic), changesRuns: true,
                 evidence: .inferred(
                     "the code that was imported from the private repository does so (run), and only the public copy "

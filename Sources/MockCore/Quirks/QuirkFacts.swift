@@ -36,15 +36,16 @@ package struct QuirkFacts: Sendable {
     /// How the behaviour is known.
     package let evidence: QuirkEvidence
 
+    /// - Parameter function: The function of `Examples/safe-jobs` that follows the advice.
     init(
-        _ rows: [Int], _ documents: String, server: String, instead: String,
+        _ rows: [Int], _ documents: String, server: String, instead: String, avoidedBy function: String? = nil,
         reproduced: Reproduction = .from(.lenient), verdict: Verdict = .warnsIfAbsent, changesRuns: Bool = false,
         isSwept: Bool = true, evidence: QuirkEvidence = .observed
     ) {
         self.rows = rows
         self.documents = documents
         self.server = server
-        self.instead = instead
+        self.instead = instead + (function.map { " `\($0)` in Examples/safe-jobs does that." } ?? "")
         self.reproduced = reproduced
         self.verdict = verdict
         self.changesRuns = changesRuns

@@ -38,7 +38,8 @@ struct DeliveryQueue {
     /// - Parameter isClockFrozen: If so, the application gets its webhooks one at a time, as a test's process always does.
     mutating func append(_ deliveries: [Delivery], isClockFrozen: Bool) {
         for delivery in deliveries {
-            let takesTurn = isClockFrozen ? delivery.receiver != .executor : delivery.receiver == .handlerInTest
+            let reachesApplication = delivery.receiver != .executor && delivery.fault?.end == nil
+            let takesTurn = delivery.receiver == .handlerInTest || isClockFrozen && reachesApplication
             let receiver = takesTurn ? Self.oneAtATime : delivery.url
             receivers[receiver, default: Receiver()].waiting.append(delivery)
             callNext(at: receiver)

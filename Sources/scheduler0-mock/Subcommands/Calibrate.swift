@@ -33,7 +33,7 @@ struct Calibrate: ParsableCommand {
 
     @Flag(
         help: """
-            The cluster is for testing, and nobody needs it meanwhile: also create jobs on a single node and, as the \
+            The cluster is for testing, and nobody needs it meanwhile: also create jobs and, as the \
             operator without --account-id, work in an account of the suite's own, which cannot be deleted.
             """)
     var testCluster = false

@@ -63,7 +63,7 @@ struct Contract: ParsableCommand {
 
     @Flag(
         help: """
-            The cluster is for testing, and nobody needs it meanwhile: also create jobs on a single node, send prompts \
+            The cluster is for testing, and nobody needs it meanwhile: also create jobs, send prompts \
             and, without --account-id, work in accounts of the suite's own, which cannot be deleted.
             """)
     var testCluster = false

@@ -121,7 +121,7 @@ struct DifferenceList: ParsableCommand {
         ## After a restart, creating jobs can crash the server
 
         The mock neither imitates this nor warns of it, because it depends on the node's history. It was seen on one
-        node. Several nodes should be immune (inferred from the source).
+        node, and on the leader of three.
 
         The server numbers its async tasks and its queue rows separately, and creating task *n* queues the jobs of row
         *n* again, in whichever account. That does no harm while the row does not exist yet. The *lead* is the highest
@@ -132,16 +132,17 @@ struct DifferenceList: ParsableCommand {
         | A restart | +1 for each project with active jobs |
         | A successful `POST /ai/schedule`; feature 3 in an account with jobs | +1 |
         | `POST /jobs` with an active job, or a rejected one | 0 |
-        | `POST /jobs` with only inactive jobs; a backup | −1 |
+        | A backup; in the patched server, `POST /jobs` with only inactive jobs | −1 |
 
         Above 0, each `POST /jobs` queues an earlier batch again. A waiting job only gets a second planned row, and its
         next webhook says `scheduled`. **A job that is being called or retried is called twice. If that is its last
         run, as for every one-time job, the server crashes**, and starts again normally. Otherwise its next two runs
         can share one `lastExecutionDateTime`. At a lead of 1, a handler that creates its next job during the call
-        causes this itself. Waiting until the job is inactive protects only a single chain of jobs, so cure the node.
+        causes this itself. Waiting until the job is inactive protects only a single chain of jobs.
 
-        To cure it, wait until no job is being called. Then post one job with `"status": "inactive"` at a time, until
-        the lead is 0. Repeat that after each event that raises the lead.
+        Only the [patched server](evidence/observed.md#14-two-versions-of-the-2026-server) can be cured. Wait until no job
+        is being called, and then post one job with `"status": "inactive"` at a time, until the lead is 0. Repeat that
+        after each event that raises the lead.
         """
 
     /// The documented behaviour has a column only where `serve` follows it.

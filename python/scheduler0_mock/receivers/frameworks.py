@@ -1,4 +1,4 @@
-"""Special cases for Django, Flask and Quart. No framework is imported unless it is in use."""
+"""Special cases for Django, Flask, Litestar and Quart. No framework is imported unless it is in use."""
 
 import asyncio
 import sys
@@ -49,11 +49,14 @@ async def _note_quart(application: Any, **details: Any) -> None:
     _EARLIER_TASKS.get({}).setdefault(application, set(application.background_tasks))
 
 
-def watch_exceptions(watched: set[tuple[str, str]]) -> None:
+def watch_exceptions(layers: list[Any], watched: set[tuple[str, str]]) -> None:
     """Subscribes to the exceptions that frameworks turn into responses. Calling this twice does no harm.
 
     `watched` has the signals that earlier calls have subscribed to, and gets the new ones.
     """
+    for application in _instances(layers, "litestar", "Litestar"):
+        if _note_server_error not in application.after_exception:
+            application.after_exception.append(_note_server_error)
     for name, signal, receiver in [
         ("django.core.signals", "got_request_exception", _note_exception),
         ("flask.signals", "got_request_exception", _note_exception),
@@ -76,3 +79,9 @@ def _note_exception(sender: object = None, **details: Any) -> None:
 
 async def _note_exception_async(sender: object = None, **details: Any) -> None:
     _note_exception(sender, **details)
+
+
+async def _note_server_error(error: Exception, scope: object) -> None:
+    """Litestar also announces the exceptions that an application handles, so only the response can tell."""
+    if handling := HANDLING.get(None):
+        handling.announced.append(error)

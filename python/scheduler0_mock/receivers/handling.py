@@ -61,6 +61,8 @@ class Handling:
         self.scope: dict[str, Any] = {}
         #: The exceptions of the handler and its background work, even those the framework turned into a response.
         self.errors: list[BaseException] = []
+        #: Exceptions that count as errors only if the response is a server error.
+        self.announced: list[Exception] = []
         #: Whether a synchronous handler was called on a thread that has a running event loop.
         self.is_inside_loop = False
         #: Whether an ASGI application was called without the state of a lifespan.

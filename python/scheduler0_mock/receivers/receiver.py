@@ -154,13 +154,16 @@ class Receiver:
     def handle(self, handling: Handling) -> None:
         """Runs the handler and its background work, and always sets a response. Every webhook passes through here."""
         try:
-            frameworks.watch_exceptions(self._watched_signals)
+            frameworks.watch_exceptions(self.target.layers, self._watched_signals)
             self._dispatcher.run(handling)
             if not handling.is_responded:
                 raise RuntimeError(no_response(self.target))
         except BaseException as error:
             handling.note(error)
             handling.respond(Response(500, body=_headline(error)))
+        if handling.response and handling.response.status >= 500:
+            for announced in handling.announced:
+                handling.note(announced)
         if handling.response and handling.response.status < 400:
             for each in handling.errors:
                 if isinstance(each, Exception):

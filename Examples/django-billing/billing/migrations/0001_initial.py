@@ -16,11 +16,12 @@ class Migration(migrations.Migration):
             name="Invoice",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("run", models.CharField(max_length=100, unique=True)),
+                ("week", models.CharField(max_length=8)),
                 ("issued_at", models.DateTimeField(auto_now_add=True)),
                 ("is_paid", models.BooleanField(default=False)),
                 ("reminded_at", models.DateTimeField(null=True)),
                 ("customer", models.ForeignKey(on_delete=models.CASCADE, to="billing.customer")),
             ],
+            options={"unique_together": {("customer", "week")}},
         ),
     ]

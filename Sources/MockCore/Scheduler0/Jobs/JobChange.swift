@@ -19,6 +19,9 @@ struct JobChange {
         if fields.value("executorId") == 0 {
             try api.refuse(.zeroIsAValue, .jobUpdateExecutorForeign, at: "/executorId")
         }
+        // A date in year 1 is none, as in Go. Observed: observed 15.
+        for date in [\JobBody.startDate, \.endDate] where body[keyPath: date]?.hasPrefix("0001-01-01T00:00:00") == true
+        { body[keyPath: date] = nil }
         skipZeroValues()
         skipReturnedDates()
         date = fields.writtenDate("dateModified")?.instant

@@ -1,5 +1,6 @@
 import CivilTime
 import Scheduler0API
+import WireJSON
 
 /// Compares a job's PUT with what a server makes of it whose update replaces the job (`update-replaces-job`).
 /// Observed: observed 14 (U1, U2, U3, U4).
@@ -8,14 +9,18 @@ struct JobReplacement {
     /// The sent dates. A date in year 1 is none, as in Go.
     private let start: Instant?
     private let end: Instant?
+    /// The fields that the update sends as empty, null or a date in year 1.
+    private let emptied: [String]
     private let stored: StoredJob
     private let api: Scheduler0
 
-    init(_ sent: JobBody, of stored: StoredJob, api: Scheduler0) throws {
+    init(_ sent: JobBody, json: JSON, of stored: StoredJob, api: Scheduler0) throws {
         (self.sent, self.stored, self.api) = (sent, stored, api)
         let zone = sent.timezone.flatMap(Zone.init(identifier:)) ?? stored.zone
         start = try Fields.date(sent.startDate.map(GoTime.normalized) ?? "", field: "Job.startDate", in: zone)
         end = try Fields.date(sent.endDate.map(GoTime.normalized) ?? "", field: "Job.endDate", in: zone)
+        let isClearing = ["data": sent.data == nil, "endDate": end == nil]
+        emptied = ["data", "endDate"].filter { json.objectValue?.keys.contains($0) == true && isClearing[$0] == true }
     }
 
     /// Throws that server's error if the quirk is on. Otherwise it notes the difference, if there is one.
@@ -24,7 +29,7 @@ struct JobReplacement {
         guard refusal != nil || !omitted.isEmpty else { return }
         let effect =
             refusal.map { "returns 400: \($0.message)" }
-            ?? "resets the job's \(omitted.joined(separator: ", ")), which the update omits"
+            ?? "resets the job's \(omitted.joined(separator: ", ")), which the update omits or empties"
         let sentence =
             "the hosted service probably \(effect) (inferred: the server's code did so before its public copy was patched)"
         let advice = whyNoUpdateIsSafe.map { "No update is safe, because \($0). Delete the job, or create a new one." }
@@ -63,6 +68,9 @@ struct JobReplacement {
     }
 
     private var whyNoUpdateIsSafe: String? {
+        if let field = emptied.first(where: omittedFields.contains) {
+            return "only one version clears a job's \(field)"
+        }
         if stored.spec.isEmpty, isPast(stored.startDate) { return "this one-time job has started" }
         return isPast(stored.endDate) ? "this job's endDate has passed" : nil
     }

@@ -118,7 +118,8 @@ struct JobRules {
         if onRealServer == spec { return }
         // No client is to blame for a spec that the mock itself has suggested, or that only the real server can read.
         if spec == nil || api.quirkState.promptSpecs.contains(text) {
-            return api.differences.amending({ $0.verdict = .warns }) { report(text, spec, onRealServer, at: place) }
+            return api.differences.amending(
+                { $0.verdict = .warns }, { report(text, spec, onRealServer, at: place) })
         }
         if onRealServer == nil, api.quirks.contains(.fiveFieldsRefused), api.expects(.cronSecondsFirst) {
             try api.refuse(.fiveFieldsRefused, .jobSpecInvalid(text), at: place)

@@ -159,7 +159,7 @@ enum Jobs {
         values.projectID = project
         if values.spec != stored.spec { try request.api.refuse(.specImmutable, .jobSpecImmutable, at: "/spec") }
         if request.isSubjectToFaults {
-            let replacement = try JobReplacement(body, of: stored, api: request.api)
+            let replacement = try JobReplacement(body, json: json, of: stored, api: request.api)
             try replacement.check()
             replacement.erase(from: &values)
         }

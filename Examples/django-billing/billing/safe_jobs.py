@@ -1,0 +1,1 @@
+../../safe-jobs/safe_jobs.py
