@@ -45,6 +45,7 @@ def calibrate(url, file, *options):
 def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options, least, inverted):
     chance = random.Random(seed)
     present = {name for name in names if (chance.random() < 0.5) != inverted}
+    present.discard("five-fields-refused")  # No server has it without cron-seconds-first.
     with cluster(present, api_level=level) as front:
         profile, printed = calibrate(front.url, file, *options)
     assert profile["quirks"] == {name: name in present for name in profile["quirks"]}

@@ -148,7 +148,7 @@ def test_schedules_do_not_put_the_rows_ahead(cluster):
 
 def test_the_unpatched_server_gets_no_lead_and_is_not_taken_for_cured(cluster):
     node = RestartedNode(node_2026(cluster), is_patched=False)
-    result, _ = through(node, "contract", *OPERATOR, *SERVER, "--only", "schedule")
+    result, _ = through(node, "contract", *OPERATOR, *SERVER, "--only", "batches,schedule")
     assert (result.returncode, node.highest_lead) == (0, 0) and "do not undo that" in result.stdout, result.stdout
     node.add_row(age=100)
     result, _ = through(node, "contract", *OPERATOR, *SERVER, "--only", "projects")
