@@ -2,12 +2,12 @@
 
 # `make DEBUG_INFO=dwarf …` builds for a debugger or a profiler. Changing any flag recompiles everything.
 DEBUG_INFO    := none
-# For every build. (Debug builds keep the index store: SwiftPM finds the tests in it.)
+# For every build. SwiftPM finds the tests in the index store, which need not hold the system's modules.
 # CONTRIBUTING.md lists what needs the native build engine, which is not the default from Swift 6.4 on.
 SWIFT_FLAGS    = --build-system native --explicit-target-dependency-import-check error \
-	-debug-info-format $(DEBUG_INFO) $(SYSTEM_FLAGS)
-# Debug builds keep the run-time checks of exclusive access. Package.swift reads the variable.
-BUILD_RELEASE  = S0MOCK_RELEASE=1 swift build -c release -Xswiftc -enforce-exclusivity=unchecked $(SECTION_FLAGS) \
+	-Xswiftc -index-ignore-system-modules -debug-info-format $(DEBUG_INFO) $(SYSTEM_FLAGS)
+# Debug builds keep the run-time checks of exclusive access.
+BUILD_RELEASE  = S0MOCK_BUILD=release swift build -c release -Xswiftc -enforce-exclusivity=unchecked $(SECTION_FLAGS) \
 	$(if $(filter none,$(DEBUG_INFO)),-Xlinker -s) $(SWIFT_FLAGS)
 CXX_MODULE    := .build/cxx/module.modulemap
 
@@ -66,12 +66,8 @@ LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go lint-workflows
 	$(ALL_SUITES) $(LINTERS)
 MAKEFLAGS     += --no-print-directory
 
-# Package.swift then adds the programs that only tests and benchmarks use.
-export S0MOCK_TEST_PROGRAMS := 1
-# It then allows only the versions of swift-crypto that have been linked statically.
-export S0MOCK_STATIC_LINK := 1
-# It then optimises a few modules of the debug build.
-export S0MOCK_FAST_DEBUG := $(if $(filter none,$(DEBUG_INFO)),1)
+# Package.swift reads this.
+export S0MOCK_BUILD := $(if $(filter none,$(DEBUG_INFO)),debug,debugger)
 
 # Every suite finds the program under test in this variable.
 $(ALL_SUITES) built: export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)

@@ -4,6 +4,9 @@ import PackageDescription
 /// Set by `.ci/run`. A warning from a newer compiler must not fail the build of someone who installs this package.
 let warningsAreErrors = Context.environment["S0MOCK_WARNINGS_AS_ERRORS"] != nil
 
+/// The build that the Makefile asks for: `debug`, `debugger` or `release`. This is nil under plain SwiftPM.
+let build = Context.environment["S0MOCK_BUILD"]
+
 /// Every target is built alike: Swift 6 mode and explicit imports.
 let strict: [SwiftSetting] =
     [
@@ -37,8 +40,8 @@ let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 
-/// The Makefile sets this, because it links the program statically, which is untested with swift-crypto 5.
-let cryptoLimit: Version = Context.environment["S0MOCK_STATIC_LINK"] == nil ? "6.0.0" : "5.0.0"
+/// The Makefile links the program statically, which is untested with swift-crypto 5.
+let cryptoLimit: Version = build == nil ? "6.0.0" : "5.0.0"
 
 // Homebrew installs outside the compiler's search paths.
 #if os(macOS)
@@ -113,7 +116,7 @@ let package = Package(
             [
                 "APSchedulerTriggers", "CivilTime", "Cron", "CScheduler0Document", "CScheduler0Library", "HTTPSyntax",
                 "MockEngine", "OpenAPIContract", "ScheduleLanguage", "Scheduler0API", "Scheduler0MockSecrets",
-                "Scheduler0MockSuggestions", "Scheduler0MockUserInput", "WireJSON", crypto,
+                "Scheduler0MockSuggestions", "Scheduler0MockUserInput", "WireJSON",
             ],
             exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
         module(
@@ -121,7 +124,7 @@ let package = Package(
             [
                 "BodyCoding", "CivilTime", "ContractReport", "CScheduler0Document", "CScheduler0Library", "HTTPSyntax",
                 "MockCore", "OpenAPIContract", "Scheduler0MockSecrets", "Sockets", "SweepPlanner",
-                "Scheduler0MockUserInput", "WireJSON", heap, logging,
+                "Scheduler0MockUserInput", "WireJSON", crypto, heap, logging,
                 nioCore, nioHTTP1, nioPosix,
             ],
             exclude: ["Page"]),
@@ -206,8 +209,8 @@ let package = Package(
     ]
 )
 
-// The Makefile sets this. Without it the package has one executable, so that a bare `swift run` starts the server.
-if Context.environment["S0MOCK_TEST_PROGRAMS"] != nil {
+// Under plain SwiftPM the package has one executable, so that a bare `swift run` starts the server.
+if build != nil {
     package.targets += [
         .executableTarget(
             name: "bare-server", dependencies: ["MockCore", "MockServer", logging, nioCore, nioHTTP1, nioPosix],
@@ -221,17 +224,20 @@ if Context.environment["S0MOCK_TEST_PROGRAMS"] != nil {
     ]
 }
 
-// The Makefile sets this unless it builds for a debugger. Every start of the program and every request spend much of
-// their time in these small modules.
-if Context.environment["S0MOCK_FAST_DEBUG"] == "1" {
-    let busiest = ["CivilTime", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "WireJSON"]
-    for target in package.targets where busiest.contains(target.name) {
-        target.swiftSettings = strict + [.unsafeFlags(["-O"], .when(configuration: .debug))]
+@MainActor func compile(_ modules: [String], with level: String) {
+    for target in package.targets where modules.contains(target.name) {
+        target.swiftSettings = strict + [.unsafeFlags([level])]
     }
 }
 
-// The Makefile sets this for the build that users install.
-if Context.environment["S0MOCK_RELEASE"] != nil {
+if build == "debug" {
+    // Every start of the program and every request spend much of their time in these small modules.
+    compile(["CivilTime", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "WireJSON"], with: "-O")
+}
+
+if build == "release" {
+    // These mostly wait for the network, and the optimiser would take three times as long as the rest of the compiler.
+    compile(["ContractSuite", "scheduler0-mock"], with: "-Onone")
     // These tests are slow on unoptimised code. They use no `@testable`, so they can link the program's own objects.
     let optimisedTests = ["ContractSuiteTests", "PromptTests"]
     package.targets.removeAll { $0.isTest && !optimisedTests.contains($0.name) }

@@ -34,7 +34,7 @@ jobs:
       - name: Resolve the dependencies
         id: versions
         run: |
-          S0MOCK_STATIC_LINK=1 swift package --scratch-path "$RUNNER_TEMP/resolve" resolve
+          S0MOCK_BUILD=debug swift package --scratch-path "$RUNNER_TEMP/resolve" resolve
           echo "key=$({ swift --version 2>&1; cat Package.resolved Makefile; } | sha256sum | cut -c-32)" >>"$GITHUB_OUTPUT"
       # The dependencies' sources and objects. Our own modules are compiled again, because a checkout is newer.
       - uses: actions/cache@v6

@@ -35,7 +35,7 @@ def test_an_untested_swift_gets_one_line_and_its_build(tmp_path, banner, found):
 @pytest.mark.slow
 @pytest.mark.parametrize("command, limit", [("swift package dump-package", "6.0.0"), ("make --silent dump", "5.0.0")])
 def test_only_the_makefile_excludes_swift_crypto_5(tmp_path, monkeypatch, command, limit):
-    monkeypatch.delenv("S0MOCK_STATIC_LINK", raising=False)
+    monkeypatch.delenv("S0MOCK_BUILD", raising=False)
     shutil.copy(ROOT / "Package.swift", tmp_path)
     (tmp_path / "Makefile").write_text((ROOT / "Makefile").read_text() + "dump:\n\tswift package dump-package\n")
     package = json.loads(succeed(tmp_path, *command.split(), MAKEFLAGS=""))

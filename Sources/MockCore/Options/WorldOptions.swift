@@ -38,6 +38,9 @@ public struct WorldOptions: Sendable {
         case simulated
     }
 
+    /// Opens an AES-GCM box, or returns nil.
+    package typealias Decryption = @Sendable (_ box: [UInt8], _ key: [UInt8]) -> [UInt8]?
+
     public var apiLevel = APILevel.v1_0 { didSet { assumesLevel = false } }
     /// Whether nobody has chosen the level. The routes under `/ai`, which only clients of level 1.2 call, then have 1.2.
     package var assumesLevel = true
@@ -90,6 +93,9 @@ public struct WorldOptions: Sendable {
     package static let usualBaseURL = "http://127.0.0.1:7070"
     /// The folder that `/cluster/backup` writes to.
     public var backupDirectory = "backups"
+    /// Reads the secrets in a file of format 1. The server supplies it, so that a build need not compile swift-crypto
+    /// before this module.
+    package var decrypt: Decryption = { _, _ in nil }
     /// The settings that are merged with a seed's own when it is loaded.
     var layers = SettingsLayers()
 

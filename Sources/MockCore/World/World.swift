@@ -72,7 +72,9 @@ package final class World {
         let store: Store
         do {
             let blank = try Self.blank.get()
-            if let databasePath { try DatabaseUpgrade(path: databasePath, schema: blank.schema).convertInPlace() }
+            if let databasePath {
+                try DatabaseUpgrade(path: databasePath, schema: blank.schema, decrypt: options.decrypt).convertInPlace()
+            }
             store = try Store(path: databasePath, blank)
         } catch {
             throw WorldError.database(path: databasePath ?? ":memory:", reason: Store.reason(error))

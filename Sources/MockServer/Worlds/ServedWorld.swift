@@ -1,5 +1,6 @@
 import CivilTime
 package import ContractReport
+import Crypto
 import MockCore
 
 /// A world as the server holds it: its actor and its observers. Only this type knows which observers there are.
@@ -31,6 +32,9 @@ final class ServedWorld: Sendable {
         let began = replayed?.began ?? recipe.clock.now
         var chosen = replayed?.options ?? options
         chosen.backupDirectory = options.backupDirectory
+        chosen.decrypt = { box, key in
+            try? Array(AES.GCM.open(AES.GCM.SealedBox(combined: box), using: SymmetricKey(data: key)))
+        }
         let world: World
         if let checkpoint = replayed?.checkpoint {
             world = try World(at: checkpoint, options: chosen, document: recipe.document, wall: began)

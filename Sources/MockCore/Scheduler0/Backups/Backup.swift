@@ -46,7 +46,8 @@ struct Backup {
             return try queue.fail(task, "backup file does not exist: \(path)")
         }
         do {
-            let copy = try DatabaseUpgrade(path: path, schema: api.engine.store.schema).readBackup()
+            let upgrade = DatabaseUpgrade(path: path, schema: api.engine.store.schema, decrypt: api.options.decrypt)
+            let copy = try upgrade.readBackup()
             guard try isWorld(copy) else { throw RestoreFailure.noBackup }
             let names = BackupNames(api: api, db: db)
             let usedNames = try names.used()

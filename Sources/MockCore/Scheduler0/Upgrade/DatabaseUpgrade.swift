@@ -12,6 +12,7 @@ struct DatabaseUpgrade {
 
     let path: String
     let schema: Schema
+    let decrypt: WorldOptions.Decryption
 
     /// Converts a `--database` file of format 1 and keeps a copy of the original. Other files are left to `Store`.
     ///
@@ -22,7 +23,7 @@ struct DatabaseUpgrade {
         let file = try Database(path: path)
         guard try Schema.isFormat1(file) else { return }
         do {
-            let converted = try Format1.convert(path: path, schema)
+            let converted = try Format1.convert(path: path, schema, decrypt)
             try keepCopy(of: file)
             // The converted file has unencrypted secrets, so only its owner may read it.
             for name in [path, "\(path)-wal"] where FileManager.default.fileExists(atPath: name) {
@@ -38,7 +39,7 @@ struct DatabaseUpgrade {
     /// The contents of a backup in the current format. The file is not changed.
     func readBackup() throws -> Database {
         let file = try Database(path: path, .readOnly)
-        if try Schema.isFormat1(file) { return try Format1.convert(path: path, schema) }
+        if try Schema.isFormat1(file) { return try Format1.convert(path: path, schema, decrypt) }
         guard try !schema.isCurrent(file), try !schema.isSuperseded(file), try !Schema.seen(by: file).isEmpty else {
             return file
         }

@@ -1,4 +1,3 @@
-import Crypto
 import WireJSON
 
 #if canImport(FoundationEssentials)
@@ -25,13 +24,13 @@ enum Format1 {
     ]
 
     /// Reads the file at `path` into a temporary database of the current format.
-    static func convert(path: String, _ schema: Schema) throws -> Database {
+    static func convert(path: String, _ schema: Schema, _ decrypt: WorldOptions.Decryption) throws -> Database {
         let db = try Database(path: "")
         try schema.initial.migrate(db)
         try db.run("ATTACH ? AS format1", [path])
         try db.script("BEGIN")
         try copyRows(db)
-        try decryptSecrets(db)
+        try decryptSecrets(db, decrypt)
         try convertClusterState(db)
         try db.script("DELETE FROM main.world WHERE name IN ('secret_key', 'weather'); COMMIT; DETACH format1")
         try schema.migrate(db)
@@ -57,15 +56,15 @@ enum Format1 {
             """)
     }
 
-    private static func decryptSecrets(_ db: Database) throws {
-        let key = SymmetricKey(data: bytes(hex: try value("secret_key", db) ?? ""))
+    private static func decryptSecrets(_ db: Database, _ decrypt: WorldOptions.Decryption) throws {
+        let key = bytes(hex: try value("secret_key", db) ?? "")
         for (table, columns) in secretColumns {
             for column in columns {
                 let boxes = try db.all("SELECT rowid, hex(\(column)) FROM main.\(table) WHERE \(column) IS NOT NULL") {
                     ($0[0] as Int64, bytes(hex: $0[1]))
                 }
                 for (row, box) in boxes {
-                    guard let secret = try? AES.GCM.open(AES.GCM.SealedBox(combined: box), using: key) else {
+                    guard let secret = decrypt(box, key) else {
                         throw DatabaseUpgrade.Failure(description: "cannot decrypt \(table).\(column) of row \(row)")
                     }
                     let text = String(decoding: secret, as: UTF8.self)
