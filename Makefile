@@ -98,7 +98,7 @@ help:
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
 	@echo "make sweep-score    count the bugs that the sweep finds in IntegrationTests/sweep (slow)"
-	@echo "make bench          measure the figures in docs/performance.md, in turns with the last release"
+	@echo "make bench          measure the figures in docs/reference/performance.md, in turns with the last release"
 	@echo "make soak           check that memory stays flat under a long load"
 	@echo "make lint           run swift-format, ruff, mypy, deno lint, gofmt, go vet and actionlint"
 	@echo "make swift ARGS=…   run SwiftPM with this Makefile's flags, as in ARGS='test --filter FiringTests'"

@@ -28,7 +28,7 @@ from figures import Verdict
 from subjects import REPOSITORY, Subject, last_release, program_under_test
 from turns import Benchmark, Result, run_in_turns
 
-#: In the order of docs/performance.md.
+#: In the order of docs/reference/performance.md.
 BENCHMARKS = [
     Benchmark("start", run.measure_start, rounds=3),
     Benchmark("suite", peers.measure_suite, rounds=5),

@@ -54,7 +54,8 @@ type Request struct {
 	Fault  string
 }
 
-// Difference is one way in which the real server would have behaved differently. docs/differences.md has the names.
+// Difference is one way in which the real server would have behaved differently.
+// docs/reference/differences.md has the names.
 type Difference struct {
 	Name, Sentence string
 	// In is "request" or "answer", and Pointer is the place in its body.
@@ -82,7 +83,8 @@ type Received struct {
 	Headers            map[string]string
 }
 
-// Fault has the parameters of all faults, which docs/faults.md explains. A zero value leaves its parameter out.
+// Fault has the parameters of all faults, which docs/reference/faults.md explains.
+// A zero value leaves its parameter out.
 type Fault struct {
 	Status int `json:"status,omitempty"`
 	// RetryAfter is in seconds.

@@ -137,7 +137,7 @@ func startServer() (string, error) {
 
 func adviceFor(program string) string {
 	if filepath.IsAbs(program) || filepath.Base(program) == program {
-		return "Install it with `pip install scheduler0_mock-*.whl` (see docs/installing.md), " +
+		return "Install it with `pip install scheduler0_mock-*.whl` (see docs/reference/installing.md), " +
 			"or set SCHEDULER0_MOCK_BINARY to its path"
 	}
 	folder, _ := os.Getwd()

@@ -335,7 +335,7 @@ export interface Sink {
   respond(...statuses: number[]): Promise<void>;
 }
 
-/** The parameters of all faults, which docs/faults.md explains. A duration is a string, such as `"500ms"`. */
+/** The parameters of all faults, which docs/reference/faults.md explains. A duration is a string, such as `"500ms"`. */
 export interface Fault {
   /** The name in the catalogue, for a fault that is switched on under a name of your own. */
   fault?: string;

@@ -97,7 +97,7 @@ function startServer(program) {
 /** @param {string} program */
 function adviceFor(program) {
   if (isAbsolute(program) || basename(program) === program) {
-    return "Install it with `pip install scheduler0_mock-*.whl` (see docs/installing.md), " +
+    return "Install it with `pip install scheduler0_mock-*.whl` (see docs/reference/installing.md), " +
       "or set SCHEDULER0_MOCK_BINARY to its path";
   }
   return `It was looked for from ${process.cwd()}. Set SCHEDULER0_MOCK_BINARY to an absolute path`;

@@ -1,4 +1,4 @@
-// A small Scheduler0 client on plain fetch. client.test.mjs has a test for each row of the checklist in docs/sdk.md.
+// A small Scheduler0 client on plain fetch. client.test.mjs has a test for each row of the checklist in docs/reference/sdk.md.
 import { setTimeout as sleep } from "node:timers/promises";
 
 const PAGE_SIZE = 100;

@@ -1,4 +1,4 @@
-// One test for each row of the checklist in docs/sdk.md.
+// One test for each row of the checklist in docs/reference/sdk.md.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { newWorld } from "scheduler0-mock";

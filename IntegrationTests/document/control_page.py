@@ -1,33 +1,39 @@
-"""Writes docs/control-api.md from the document of the control API.
-
-python3 IntegrationTests/document/control_page.py            prints the page
-python3 IntegrationTests/document/control_page.py --write    rewrites it
-"""
+"""Writes the pages of the control API from its document: python3 IntegrationTests/document/control_page.py"""
 
 import json
-import sys
 
 import layout
 from walk import operations, seen_through
 
-PAGE = layout.ROOT / "docs/control-api.md"
-# The test packages, the commands and the web UI call the paths that begin like this. Users rarely do, so the page
-# gives only their summaries.
+# The test packages, the commands and the web UI call the paths that begin like this, and users rarely do.
 FOR_TOOLS = (
     "/aliases", "/deliveries/pending", "/events", "/login", "/mute", "/quota", "/report/take", "/resources",
     "/seed/reload", "/sentence", "/sweep", "/test", "/timeline",
 )
-NOTE = "The OpenAPI document has every field, and describes the operations that are only summarised here."
+PROTOCOL = """# The protocol of the packages
+
+The test packages, the commands and the web UI call these operations of the [control API](../reference/control-api.md). \
+The OpenAPI document has their fields."""
+SOURCE = "Generated from `Sources/MockCore/Control/control.json`, which is served at `/__admin/openapi.json`.\n"
 
 
-def text() -> str:
+def pages() -> dict:
     document = json.loads(layout.CONTROL.read_text(encoding="utf-8"))
-    parts = ["# Control API", document["info"]["description"], NOTE]
+    start = "# Control API\n\n" + document["info"]["description"]
+    return {
+        layout.ROOT / "docs/reference/control-api.md": _page(document, start, for_tools=False),
+        layout.ROOT / "docs/contributing/protocol.md": _page(document, PROTOCOL, for_tools=True),
+    }
+
+
+def _page(document: dict, start: str, for_tools: bool) -> str:
+    parts = [start]
+    chosen = [found[1:] for found in operations(document) if found[1].startswith(FOR_TOOLS) == for_tools]
     for tag in document["tags"]:
-        rows = [_row(document, *found[1:]) for found in operations(document) if tag["name"] in found[3]["tags"]]
-        parts.append(f"## {tag['name']}\n\n{tag['description']}\n\n| Request | Description |\n|---|---|\n" + "\n".join(rows))
-    parts.append("Generated from `Sources/MockCore/Control/control.json`, which is served at `/__admin/openapi.json`.")
-    return "\n\n".join(parts) + "\n"
+        if rows := [_row(document, *found) for found in chosen if tag["name"] in found[2]["tags"]]:
+            table = "\n".join(["| Request | Description |", "|---|---|", *rows])
+            parts += [f"## {tag['name']}", tag["description"], table]
+    return "\n\n".join([*parts, SOURCE])
 
 
 def _row(document: dict, path: str, method: str, operation: dict) -> str:
@@ -61,7 +67,5 @@ def _code(value) -> str:
 
 
 if __name__ == "__main__":
-    if sys.argv[1:] == ["--write"]:
-        PAGE.write_text(text(), encoding="utf-8")
-    else:
-        sys.stdout.write(text())
+    for page, text in pages().items():
+        page.write_text(text, encoding="utf-8")

@@ -8,12 +8,12 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 FOR_CONTRIBUTORS = [ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/contributing/*.md"))]
-PAGES = [ROOT / "README.md", ROOT / "CHANGELOG.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
-PAGES += sorted(ROOT.glob("Fixtures/releases/*.md"))
+FILES = subprocess.check_output(["git", "ls-files"], cwd=ROOT, text=True).splitlines()
+PAGES = [ROOT / name for name in FILES if name.endswith(".md")]
 LINK = re.compile(r"\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)")
 FILE = re.compile(r"`([\w+/.-]+(?:\.swift|\.py|\.json|/))`")
-# Told as places in a user's own project.
-FOREIGN = {"config.json", "conftest.py"}
+# Places in a user's own project, or on a server.
+FOREIGN = {"config.json", "conftest.py", "/__admin/openapi.json"}
 
 
 def anchors(page: pathlib.Path) -> set[str]:
@@ -31,9 +31,13 @@ class PagesTest(unittest.TestCase):
                     if anchor and target.suffix == ".md":
                         self.assertIn(anchor, anchors(target))
 
+    def test_messages_and_comments_name_pages_that_exist(self):
+        command = ["git", "grep", "-Ioh", r"docs/[a-z/-]*\.md", "--", ":!*.md", ":!Fixtures"]
+        named = set(subprocess.check_output(command, cwd=ROOT, text=True).split())
+        self.assertEqual(named - set(FILES), set())
+
     def test_files_of_the_source_have_their_names(self):
-        listed = subprocess.run(["git", "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-        files = [f"/{line}" for line in listed.splitlines()]
+        files = [f"/{name}" for name in FILES]
         for page in FOR_CONTRIBUTORS:
             for name in FILE.findall(page.read_text()):
                 if name in FOREIGN:

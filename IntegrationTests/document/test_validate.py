@@ -24,8 +24,9 @@ class TheDocument(unittest.TestCase):
         self.assertEqual(layout.DOCUMENT.read_text(encoding="utf-8"), layout.laid_out(DOCUMENT))
 
     def test_the_page_of_the_control_api_says_what_its_document_says(self):
-        wanted = "run python3 IntegrationTests/document/control_page.py --write"
-        self.assertEqual(control_page.PAGE.read_text(encoding="utf-8"), control_page.text(), wanted)
+        wanted = "run python3 IntegrationTests/document/control_page.py"
+        for page, text in control_page.pages().items():
+            self.assertEqual(page.read_text(encoding="utf-8"), text, wanted)
 
 
 class Broken(unittest.TestCase):

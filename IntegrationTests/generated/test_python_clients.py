@@ -104,7 +104,8 @@ def test_an_operation_is_called_and_decoded(request, scheduler0_mock, generator,
 
 @pytest.mark.scheduler0_mock(seed={"extends": "full"})
 def test_the_sample_of_the_guide(openapi_generator, scheduler0_mock):
-    sample, names = re.search("```python\n(.*?)```", (ROOT / "docs/sdk.md").read_text(encoding="utf-8"), re.DOTALL), {}
+    page = (ROOT / "docs/reference/sdk.md").read_text(encoding="utf-8")
+    sample, names = re.search("```python\n(.*?)```", page, re.DOTALL), {}
     exec(sample[1], names)
     names["test_list_jobs"](scheduler0_mock)
 

@@ -31,7 +31,7 @@ run_readme_test() { # REQUIREMENT
 run_swift_packages() {
     local here=$clone/IntegrationTests/install url="s|<repository URL>|file://$clone|"
     local names="Cron CSQLite Secrets Sockets Suggestions UserInput" manifest
-    python3 "$here/swift_samples.py" "$clone/docs/swift.md"
+    python3 "$here/swift_samples.py" "$clone"/docs/*/swift.md
     manifest=$(sed "$url" Package.swift "$here/consumer/Targets.swift")
 
     sed -e "$url" -e '/ALIASES/r aliases' "$here/clashes/Package.swift" >Package.swift

@@ -1,10 +1,10 @@
-"""Writes the samples of docs/swift.md into the current folder. Usage: swift_samples.py PAGE"""
+"""Writes the samples of the Swift pages into the current folder. Usage: swift_samples.py PAGE…"""
 
 import re
 import sys
 from pathlib import Path
 
-page = Path(sys.argv[1]).read_text()
+page = "".join(Path(name).read_text() for name in sys.argv[1:])
 for number, sample in enumerate(re.findall(r"^```swift\n(.*?)^```", page, re.MULTILINE | re.DOTALL)):
     if named := re.search(r"^// (\S+\.swift)$", sample, re.MULTILINE):
         file = Path(named[1])

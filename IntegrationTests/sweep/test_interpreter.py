@@ -171,7 +171,7 @@ def test_it(scheduler0_mock):
 
 
 def test_the_sample_of_the_sdk_guide_reads_precise_dates(tmp_path, run_pytest):
-    guide = (Path(__file__).resolve().parents[2] / "docs/sdk.md").read_text(encoding="utf-8")
+    guide = (Path(__file__).resolve().parents[2] / "docs/reference/sdk.md").read_text(encoding="utf-8")
     _, sdk, tests, *_ = re.findall(r"^```python\n(.*?)^```", guide, re.MULTILINE | re.DOTALL)
     (tmp_path / "tinysdk.py").write_text(sdk.replace("summary", "description"))
     (tmp_path / "test_it.py").write_text(tests.replace('"full"})', '"full"}, faults=["precise-dates", "new-field"])'))

@@ -2,7 +2,8 @@ import Synchronization
 
 /// The one definition of a secret: what the name of a field, a header or a parameter says about its value.
 ///
-/// Case and punctuation do not matter: `apiSecret`, `X-Secret-Key`, `openai_api_key`. `docs/secrets.md` has these lists.
+/// Case and punctuation do not matter: `apiSecret`, `X-Secret-Key`, `openai_api_key`.
+/// `docs/reference/secrets.md` has these lists.
 package enum SecretName: Sendable {
     /// Nothing of the value may be shown.
     case secret

@@ -1,4 +1,4 @@
-/// Secrets that their own characters give away. `docs/secrets.md` has these rules.
+/// Secrets that their own characters give away. `docs/reference/secrets.md` has these rules.
 package enum SecretShape {
     /// How the stand-ins of recordings begin. They are recognised where their secrets were, so that a replay masks alike.
     package static let standIn = "masked-"

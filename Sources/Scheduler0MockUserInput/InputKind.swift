@@ -1,4 +1,4 @@
-/// A kind of file that users supply. `docs/command.md` documents the limits.
+/// A kind of file that users supply. `docs/reference/command.md` documents the limits.
 package struct InputKind: Sendable {
     /// The name in messages, with its article.
     let name: String

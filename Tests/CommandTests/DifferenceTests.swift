@@ -41,7 +41,7 @@ struct DifferenceTests {
         let root = URL(fileURLWithPath: #filePath)
             .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         for name in ["differences", "faults"] {
-            let page = try String(contentsOf: root.appendingPathComponent("docs/\(name).md"), encoding: .utf8)
+            let page = try String(contentsOf: root.appending(path: "docs/reference/\(name).md"), encoding: .utf8)
             #expect(try await Program.run(name, "--markdown").output == page)
         }
     }

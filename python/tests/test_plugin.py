@@ -64,12 +64,11 @@ def test_retry(scheduler0_mock):
 """)
 
 
-@pytest.mark.parametrize("page", ["README.md", "docs/python.md"])
 @pytest.mark.parametrize("version", ["1.0.0", "1.2.0"])
 @pytest.mark.parametrize("profile", ["documented", "server"])
-def test_the_first_sample_of_a_page_runs_as_written(passes, monkeypatch, page, version, profile):
+def test_the_first_sample_of_the_readme_runs_as_written(passes, monkeypatch, version, profile):
     monkeypatch.setenv("PYTHONPATH", os.path.join(os.environ["SDKS"], version))
-    text = (pathlib.Path(__file__).parents[2] / page).read_text()
+    text = (pathlib.Path(__file__).parents[2] / "README.md").read_text()
     sample = text.split("```python\n")[1].split("```")[0]
     passes(sample, "--scheduler0-mock-strict", f"--scheduler0-mock-profile={profile}")
 

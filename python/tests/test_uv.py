@@ -10,7 +10,7 @@ from scheduler0_mock.binary import find_program
 
 ROOT = Path(__file__).resolve().parents[2]
 FILES = [
-    ".editable", ".gitignore", "LICENSE", "Sources/MockServer/Version.swift", "docs/python.md", "pyproject.toml",
+    ".editable", ".gitignore", "LICENSE", "Sources/MockServer/Version.swift", "docs/guides/pytest.md", "pyproject.toml",
     "python",
 ]
 

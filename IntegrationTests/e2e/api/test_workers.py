@@ -231,7 +231,7 @@ def test_the_failure_report_names_the_option(scheduler0_mock):
 
 @pytest.mark.parametrize("option", ["strict", "profile=server", "sweep"])
 def test_the_worker_of_the_manual(pytester, option):
-    worker, test = samples("python", "docs/local-executors.md")
+    worker, test = samples("python", "docs/reference/local-executors.md")
     pytester.makepyfile(worker=worker, test_worker=test)
     assert pytester.runpytest_subprocess(f"--scheduler0-mock-{option}").ret == 0
 
@@ -239,7 +239,7 @@ def test_the_worker_of_the_manual(pytester, option):
 @pytest.mark.parametrize("profile", ["documented", "server"])
 def test_the_worker_of_the_manual_ends_its_jobs(scheduler0_mock, profile):
     world, sample, commands = scheduler0_mock, {}, []
-    exec(samples("python", "docs/local-executors.md")[0], sample)
+    exec(samples("python", "docs/reference/local-executors.md")[0], sample)
     jobs = [{"startDate": "+30m"}, {**HOURLY, "endDate": "+2h", "data": "ends"}, {**HOURLY, "data": "stays"}]
     world.load({
         "extends": "quickstart", "settings": {"profile": profile}, "executors": [{"id": 457, "command": "true"}],
@@ -254,7 +254,7 @@ def test_the_worker_of_the_manual_ends_its_jobs(scheduler0_mock, profile):
 
 def test_the_worker_of_the_manual_repeats_no_run_after_a_restart(scheduler0_mock):
     world, sample, commands = scheduler0_mock, {}, []
-    exec(samples("python", "docs/local-executors.md")[0], sample)
+    exec(samples("python", "docs/reference/local-executors.md")[0], sample)
     executor, job = {"id": 457, "command": "true"}, {**HOURLY, "executorId": 457}
     world.load({"extends": "quickstart", "executors": [executor], "jobs": [job]})
     world.advance(minutes=150)

@@ -24,7 +24,7 @@ DOCS = ROOT / "docs"
 LOGIN_FLAGS = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
 
 
-def blocks(language, page="local-development.md"):
+def blocks(language, page="guides/local-development.md"):
     return re.findall(rf"```{language}\n(.*?)```", (DOCS / page).read_text(), re.S)
 
 
@@ -61,10 +61,10 @@ def add_jobs(world, url="https://app.invalid/hooks/remind?v=2", count=1, **field
 
 def test_the_guides_commands_work(scheduler0_mock, app, tmp_path):
     add_jobs(scheduler0_mock)
-    export, serve, commands, _ = blocks("sh")
+    (serve, _, export), (commands,) = blocks("sh"), blocks("sh", "reference/terminal.md")
     shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "KEY": "api-key", "SECRET": "api-secret"}}
     subprocess.run(["sh", "-ec", export.replace("https://staging.example", scheduler0_mock.url)], check=True, **shell)
-    serve = serve.replace("http://localhost:3000", app.url).split() + ["--port", "0"]
+    serve = serve.replace("3000", app.url).replace("\\", "").split() + ["--port", "0", "--seed-file", "staging.json"]
     with subprocess.Popen(serve, stdout=subprocess.PIPE, stderr=subprocess.PIPE, **shell) as server:
         try:
             shell["env"]["SCHEDULER0_BASE_URL"] = server.stdout.readline().split()[-1]
@@ -88,7 +88,7 @@ def test_the_guides_webhook_is_the_one_sent(app):
         add_jobs(server.world())
         server.world().advance(days=1)
     path, headers, body, _ = app.calls[0]
-    head, shown = blocks("http", "webhooks.md")[0].split("\n\n")
+    head, shown = blocks("http", "reference/webhooks.md")[0].split("\n\n")
     first, *lines = head.splitlines()
     assert first == f"POST {path} HTTP/1.1"
     assert dict(line.split(": ") for line in lines) == {**headers, "Host": "localhost:3000"}
@@ -234,7 +234,7 @@ def test_a_handler_sees_the_time_of_its_run(scheduler0_mock, app):
 
 def test_sync_time_ends_with_its_test_under_exec_and_xdist(cli, tmp_path):
     after = f"\ndef test_after():\n    assert datetime.now().timestamp() >= {time.time()}\n"
-    (sample,) = [block for block in blocks("python", "python.md") if "sync_time=True" in block]
+    (sample,) = [block for block in blocks("python", "reference/python.md") if "sync_time=True" in block]
     (tmp_path / "test_it.py").write_text(sample + after)
     result = cli("exec", "--", "pytest", "-n1")
     assert "2 passed" in result.stdout, result.stdout

@@ -61,7 +61,7 @@ def plans(world):
 
 @pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_the_guides_transcript(cli, app):
-    page = (ROOT / "docs/local-development.md").read_text().replace("http://localhost:3000", app.url)
+    page = (ROOT / "docs/guides/local-development.md").read_text().replace("http://localhost:3000", app.url)
     steps = re.findall(r"^\$ scheduler0-mock (.*)\n((?:[^$`].*\n)*)", page, re.MULTILINE)
     assert len(steps) >= 3
     app.status, app.reason = 500, b"no such user"

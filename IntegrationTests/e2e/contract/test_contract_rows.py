@@ -116,4 +116,4 @@ def test_jobs_do_not_run_if_they_could_use_up_the_users_quota(cluster, scenario)
     result = run("contract", "--base-url", cluster, *OPERATOR, "--account-id", 2, *options)
     assert result.returncode == 2 and "the account has only 8" in result.stderr
     maximum = re.search(r"can use (\d+) executions", result.stderr)[1]
-    assert f"at most {maximum} " in (ROOT / "docs/real-clusters.md").read_text()
+    assert f"at most {maximum} " in (ROOT / "docs/reference/conformance.md").read_text()

@@ -19,7 +19,7 @@ from support.raw_world import RawWorld
 
 from scheduler0_mock import Server
 
-PAGE = (ROOT / "docs/differences.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs/reference/differences.md").read_text(encoding="utf-8")
 NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`.* \| silent \|", PAGE, re.MULTILINE)) - {"empty-page-is-null"}
 AUTHOR = {"createdBy": "t", "modifiedBy": "t"}
 HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/hook", "webhookMethod": "POST", **AUTHOR}

@@ -200,7 +200,7 @@ def test_the_run_prints_the_warnings_of_a_markers_seed(pytester):
 
 
 def test_the_samples_of_the_manual(pytester):
-    page = (ROOT / "docs/flask-apscheduler.md").read_text()
+    page = (ROOT / "docs/reference/flask-apscheduler.md").read_text()
     client, test = re.findall(r"^```python\n(.*?)^```", page, re.MULTILINE | re.DOTALL)[:2]
     (failure,) = re.findall(r"^```text\n(.*?)^```", page, re.MULTILINE | re.DOTALL)
     (seed,) = re.findall(r"^```yaml\n(.*?)^```", page, re.MULTILINE | re.DOTALL)

@@ -20,7 +20,7 @@ def blocks(page, language):
 @pytest.mark.parametrize("page", ["edge-cases", "jobs", "local-executors", "quotas", "cluster"])
 def test_shell_samples_print_what_their_comments_say(page, tmp_path):
     """Runs a page's lines in one shell. A line without a comment must succeed, also by its HTTP status."""
-    samples = blocks("docs/concepts.md", "sh") + blocks(f"docs/{page}.md", "sh")
+    samples = blocks("docs/reference/concepts.md", "sh") + blocks(*ROOT.glob(f"docs/*/{page}.md"), "sh")
     lines = [line.partition("  # ") for line in "".join(samples).splitlines()]
     script = ['curl() { command curl -sS $fail "$@"; }']
     for command, _, expected in lines:
@@ -39,7 +39,7 @@ def test_the_shell_sample_starts_and_stops_a_server(tmp_path):
     tests = tmp_path / "run-my-tests"
     tests.write_text('#!/bin/sh\nscheduler0-mock healthcheck --url "$SCHEDULER0_BASE_URL" && exit 7\n')
     tests.chmod(0o755)
-    command = ["sh", "-c", blocks("docs/ci.md", "sh")[0]]
+    command = ["sh", "-c", blocks("docs/guides/ci.md", "sh")[0]]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as shell:
         assert shell.wait(60) == 7
         # The server shares the pipe, which closes only when it has stopped too.
@@ -65,7 +65,7 @@ def test_the_readme_shows_how_its_test_fails_with_five_cron_fields(pytester):
 
 @pytest.mark.parametrize("language", ["js", "go"])
 def test_the_readmes_first_test_is_the_one_that_the_tests_of_its_package_run(language):
-    assert blocks("README.md", language) == blocks("docs/go-and-node.md", language)[:1]
+    assert blocks("README.md", language) == blocks("docs/guides/go-and-node.md", language)[:1]
 
 
 @pytest.mark.parametrize("option, quirks", [("--no-jobs", []), ("--test-cluster", ["update-replaces-job"])])
@@ -80,13 +80,13 @@ def test_the_readmes_checks_of_a_server_are_green(option, quirks):
 
 
 def test_the_python_guides_sample_of_a_prompt_passes(pytester):
-    (sample,) = [block for block in blocks("docs/python.md", "python") if "create_job_from_prompt(" in block]
+    (sample,) = [block for block in blocks("docs/reference/python.md", "python") if "create_job_from_prompt(" in block]
     pytester.makepyfile(sample)
     pytester.runpytest_subprocess("--scheduler0-mock-fail-on-unused").assert_outcomes(passed=1)
 
 
 def test_the_manual_names_every_subcommand_and_option(cli):
-    manual = "".join(page.read_text() for page in (ROOT / "docs").glob("*.md"))
+    manual = "".join(page.read_text() for part in ("guides", "reference") for page in ROOT.glob(f"docs/{part}/*.md"))
     commands = [json.loads(cli("--experimental-dump-help").stdout)["command"]]
     names = set()
     for command in commands:

@@ -1,4 +1,4 @@
-"""The recipes of docs/edge-cases.md, run as they are written."""
+"""The recipes of docs/guides/edge-cases.md, run as they are written."""
 
 import os
 import re
@@ -9,7 +9,7 @@ from support.checkout import ROOT
 
 from scheduler0_mock import Server
 
-GUIDE = (ROOT / "docs/edge-cases.md").read_text()
+GUIDE = (ROOT / "docs/guides/edge-cases.md").read_text()
 
 
 @pytest.mark.parametrize("number", range(4))

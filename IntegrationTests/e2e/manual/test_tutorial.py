@@ -25,10 +25,10 @@ def check(folder, command, expected):
     assert code == ("failed" in expected[-1]), output
 
 
-@pytest.mark.parametrize("page, commands", [("tutorial", 8), ("python", 2)])
+@pytest.mark.parametrize("page, commands", [("tutorial", 8), ("pytest", 2)])
 def test_each_step_prints_what_the_page_shows(tmp_path, page, commands):
     verb = file = None
-    for new_verb, name, language, text in PARTS.findall((ROOT / f"docs/{page}.md").read_text()):
+    for new_verb, name, language, text in PARTS.findall((ROOT / f"docs/guides/{page}.md").read_text()):
         if new_verb:
             verb, file = new_verb, tmp_path / name
         elif language == "diff":
@@ -46,5 +46,5 @@ def test_each_step_prints_what_the_page_shows(tmp_path, page, commands):
 
 
 def test_the_tutorial_installs_packages_with_which_its_steps_are_tested():
-    (names,) = re.findall(r"^pip install (.*)", (ROOT / "docs/tutorial.md").read_text(), re.MULTILINE)
+    (names,) = re.findall(r"^pip install (.*)", (ROOT / "docs/guides/tutorial.md").read_text(), re.MULTILINE)
     assert set(names.split()) <= set((ROOT / ".ci/requirements/e2e.txt").read_text().split())

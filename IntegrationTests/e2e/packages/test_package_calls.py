@@ -42,5 +42,5 @@ def test_a_package_has_the_calls_of_the_others(package):
 
 @pytest.mark.parametrize("package", CALLS)
 def test_the_manual_lists_the_calls(package):
-    listed = declared(f"docs/{PAGES[package]}", r"[`.](\w+)[(` ]")
+    listed = declared(f"docs/reference/{PAGES[package]}", r"[`.](\w+)[(` ]")
     assert CALLS[package] - listed - {"begin"} == set()  # Only the plugin calls `begin`.

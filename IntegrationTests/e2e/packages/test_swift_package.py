@@ -16,7 +16,7 @@ pytestmark = pytest.mark.extra
 def tests(tmp_path_factory):
     """One program with the manual's samples and the tests that fail on purpose."""
     folder = tmp_path_factory.mktemp("swift")
-    for number, sample in enumerate(samples("swift", "docs/swift.md") + samples("swift", "README.md")):
+    for number, sample in enumerate(samples("swift", "docs/*/swift.md") + samples("swift", "README.md")):
         if sample.startswith("import "):  # The others need SwiftPM and Hummingbird, and `make test-install` runs them.
             (folder / f"Sample{number}.swift").write_text(sample)
     return build_tests(folder, [*folder.iterdir(), PACKAGES / "swift/FailingTests.swift"])

@@ -125,7 +125,7 @@ def test_an_sdk_without_metadata_is_imported_and_sets_the_level(scheduler0_mock,
 
 
 def test_the_guide_runs_as_written(tmp_path):
-    page = "docs/sdk.md"
+    page = "docs/reference/sdk.md"
     _, client, *tests = samples("python", page)[:4]
     (tmp_path / "tinysdk.py").write_text(client)
     (tmp_path / "test_sdk.py").write_text("\n\n".join(tests))

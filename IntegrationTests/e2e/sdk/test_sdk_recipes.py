@@ -1,4 +1,4 @@
-"""The recipes of docs/sdk.md tell a correct client from a faulty one, and the faults that they rely on."""
+"""The recipes of docs/reference/sdk.md tell a correct client from a faulty one, and the faults that they rely on."""
 
 import json
 import os
@@ -51,7 +51,7 @@ class Client(Client):
 
 @pytest.fixture
 def project(tmp_path):
-    _, client, fixtures, _, recipes = samples("python", "docs/sdk.md")
+    _, client, fixtures, _, recipes = samples("python", "docs/reference/sdk.md")
     (tmp_path / "tinysdk.py").write_text(client + CLIENT)
     (tmp_path / "test_sdk.py").write_text("\n\n".join([fixtures[: fixtures.index("def test_")], recipes]))
     return tmp_path

@@ -32,8 +32,9 @@ def succeed(folder, *command, **variables):
     return output
 
 
-def samples(language, page="docs/go-and-node.md"):
-    return re.findall(rf"^```{language}\n(.*?)^```", (ROOT / page).read_text(), re.MULTILINE | re.DOTALL)
+def samples(language, pages="docs/*/go-and-node.md"):
+    text = "".join(page.read_text() for page in sorted(ROOT.glob(pages)))
+    return re.findall(rf"^```{language}\n(.*?)^```", text, re.MULTILINE | re.DOTALL)
 
 
 def servers(output):

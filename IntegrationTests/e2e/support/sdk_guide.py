@@ -1,14 +1,14 @@
-"""The commands and the checklist of docs/sdk.md."""
+"""The commands and the checklist that the manual gives the authors of an SDK."""
 
 import re
 
 from support.checkout import ROOT
 
-PAGE = (ROOT / "docs/sdk.md").read_text()
+PAGE = (ROOT / "docs/reference/sdk.md").read_text()
 
 
 def pytest_commands():
-    commands = re.findall(r"- run: ((?:SCHEDULER0_MOCK_FAULTS=.*)?pytest.*)", PAGE)
+    commands = re.findall(r"- run: (pytest --s.*|SCHEDULER0_MOCK_FAULTS=.*)", (ROOT / "docs/guides/ci.md").read_text())
     assert len(commands) == 2
     return commands
 

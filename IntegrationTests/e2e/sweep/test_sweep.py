@@ -72,7 +72,7 @@ def test_the_example_has_the_same_findings_under_xdist_and_in_the_report(example
 
 
 def test_the_manuals_sample_prints_its_finding_and_passes_after_the_fix(tmp_path):
-    blocks = re.findall(r"```(?:python|text)\n(.*?)```", (ROOT / "docs/sweep.md").read_text(), re.DOTALL)
+    blocks = re.findall(r"```(?:python|text)\n(.*?)```", (ROOT / "docs/reference/sweep.md").read_text(), re.DOTALL)
     application, test, finding, fixed = blocks[:4]
     (tmp_path / "welcome.py").write_text(application)
     (tmp_path / "test_welcome.py").write_text(test)

@@ -28,7 +28,8 @@ def test_an_untested_swift_gets_one_line_and_its_build(tmp_path, banner, found):
     (tmp_path / "swift").write_text(f'#!/bin/sh\n[ "$1" = --version ] && echo "{banner}" || echo built\n')
     (tmp_path / "swift").chmod(0o755)
     output = succeed(tmp_path, "make", "--silent", "build", PATH=f"{tmp_path}:{os.environ['PATH']}", MAKEFLAGS="")
-    warning = f"warning: scheduler0-mock is tested with Swift 6.3, but found {found}; see docs/installing.md\n"
+    warning = f"warning: scheduler0-mock is tested with Swift 6.3, but found {found}; "
+    warning += "see docs/reference/installing.md\n"
     assert output == (warning if found else "") + "built\n"
 
 

@@ -13,7 +13,7 @@ from scheduler0_mock import Server
 CLOCK = {"mode": "frozen", "now": "2040-06-01T00:00:00Z"}
 SHOP = {"clock": CLOCK, "accounts": [{"id": 1, "name": "Shop"}], "projects": [{"id": 1, "accountId": 1, "name": "Tea"}]}
 DAILY = {"spec": "0 0 9 * * *"}
-PAGE = (ROOT / "docs/seeds.md").read_text()
+PAGE = (ROOT / "docs/reference/seeds.md").read_text()
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The order of precedence of a world's settings, as docs/settings.md states it."""
+"""The order of precedence of a world's settings, as docs/reference/settings.md states it."""
 
 import json
 import sys

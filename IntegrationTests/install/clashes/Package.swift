@@ -2,7 +2,7 @@
 import PackageDescription
 
 // A package that uses only the client. SwiftPM rejects two targets with one name anywhere in the graph.
-// run.sh creates the sources of these targets, and fills in the URL and the aliases of docs/swift.md.
+// run.sh creates the sources of these targets, and fills in the URL and the aliases of docs/reference/swift.md.
 let names = ["Cron", "CSQLite", "Secrets", "Sockets", "Suggestions", "UserInput"]
 let products: [Target.Dependency] = [
     // ALIASES

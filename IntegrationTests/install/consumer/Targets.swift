@@ -1,4 +1,4 @@
-// run.sh appends this to the manifest of docs/swift.md.
+// run.sh appends this to the manifest of docs/reference/swift.md.
 package.targets += [
     .executableTarget(
         name: "Consumer",

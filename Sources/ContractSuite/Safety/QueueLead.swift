@@ -12,7 +12,7 @@ import WireJSON
 final class QueueLead {
     static let possibleCause =
         "a possible cause: a node that has been restarted ends if jobs are created while it calls a one-time job "
-        + "(see real-clusters.md)"
+        + "(see docs/reference/conformance.md)"
     private static let maximum: Int64 = 200
     private static let idleSeconds = NodeActivity.idleAge.milliseconds / 1_000
 

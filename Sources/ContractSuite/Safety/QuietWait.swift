@@ -10,7 +10,7 @@ struct QuietWait {
     static let remedy = "Run it while nobody uses the node. \(waiver)"
     private static let waiver =
         "If the node is cured or does not have this fault, set "
-        + "\"running-jobs-are-requeued\": false in the quirks of a profile file (see real-clusters.md)"
+        + "\"running-jobs-are-requeued\": false in the quirks of a profile file (see docs/reference/conformance.md)"
 
     /// A node that responds to nothing for this long has ended.
     private static let silenceLimit = Duration.seconds(20)

@@ -36,7 +36,7 @@ enum Reach: Equatable, Sendable {
     var isUnknown: Bool { self == .unknown || self == .unknownInUsersAccount }
 }
 
-/// How far a run may reach. `docs/real-clusters.md` has the same table.
+/// How far a run may reach. `docs/reference/conformance.md` has the same table.
 struct Permissions: Sendable {
     /// Whether the server is proven to be this mock. ``Session/admit(_:)`` decides that before the first write.
     var isMock = false

@@ -3,7 +3,7 @@ package import WireJSON
 /// The order of precedence of a world's settings. Every layer has the form that `PUT /__admin/settings` takes.
 ///
 /// From weakest to strongest: the defaults, the initial seed, the profile file, command-line options, a test's marker,
-/// and changes made while the world runs. See docs/settings.md.
+/// and changes made while the world runs. See docs/reference/settings.md.
 package struct SettingsLayers: Sendable {
     /// The settings from the profile file and the command line. The initial seed cannot change them.
     var commandLine: JSON = [:]

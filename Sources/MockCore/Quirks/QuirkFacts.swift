@@ -1,4 +1,4 @@
-/// A quirk's row. The profiles, a test's verdict, `docs/differences.md` and `scheduler0-mock differences` all read it.
+/// A quirk's row. The profiles, a test's verdict, the manual and `scheduler0-mock differences` all read it.
 package struct QuirkFacts: Sendable {
     package enum Reproduction: Hashable, Sendable {
         /// This profile and the stricter ones have the quirk.

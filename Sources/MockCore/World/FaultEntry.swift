@@ -3,7 +3,7 @@ package import WireJSON
 
 /// An entry of the fault catalogue, which defines what a fault does. `Faults` decides when it applies.
 ///
-/// The control API's catalogue, `scheduler0-mock faults` and `docs/faults.md` are generated from these entries.
+/// The control API's catalogue, `scheduler0-mock faults` and its page in the manual come from these entries.
 package struct FaultEntry: Sendable {
     package enum Kind: String, CaseIterable, Sendable {
         case answer = "An answer"

@@ -95,7 +95,7 @@ struct TestSetUp: Sendable {
             let id = options.plainText("variant")
             return id.isEmpty ? nil : try Variant(id: id, .builtIn)
         } catch {
-            throw ControlError(status: 400, error: "\(error)", hint: "see docs/sweep.md")
+            throw ControlError(status: 400, error: "\(error)", hint: "see docs/reference/sweep.md")
         }
     }
 

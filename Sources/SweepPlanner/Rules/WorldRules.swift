@@ -16,7 +16,7 @@ extension Rule {
         guard facts.control == .fails else { return nil }
         let reason =
             "the test fails with one such job too, so paging was not checked; "
-            + "the recipe \"Paging\" in docs/sdk.md checks it with the fault other-jobs"
+            + "the recipe \"Paging\" in docs/reference/sdk.md checks it with the fault other-jobs"
         return .evidentRisk(facts.violation ?? reason)
     }
 

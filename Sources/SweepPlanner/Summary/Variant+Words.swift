@@ -54,7 +54,7 @@ extension Variant {
         }
     }
 
-    /// Describes the status of a DELETE for something that is already deleted. docs/differences.md lists the quirks
+    /// Describes the status of a DELETE for something that is already deleted. `differences` lists the quirks
     /// that make the real server's status differ from the documented one.
     private static func statusOfSecondDelete(_ operation: String) -> String {
         switch operation {

@@ -10,7 +10,7 @@ struct DifferenceList: ParsableCommand {
             "Use these names with --quirk and --no-quirk. They also appear in the headers X-Mock-Quirks and X-Mock-Differs."
     )
 
-    @Flag(help: "Print docs/differences.md.")
+    @Flag(help: "Print docs/reference/differences.md.")
     var markdown = false
 
     func run() { Standard.output.write(markdown ? Self.page : Terminal.hanging(Self.list)) }
@@ -31,7 +31,7 @@ struct DifferenceList: ParsableCommand {
         }.joined()
     }
 
-    // MARK: docs/differences.md
+    // MARK: docs/reference/differences.md
 
     private static var page: String {
         """
@@ -108,7 +108,7 @@ struct DifferenceList: ParsableCommand {
         ## Evidence
 
         Each quirk was seen on the running 2026 server, unless its row names other evidence.
-        [What was run](evidence/observed.md) has the details, and what the mock does not imitate.
+        [What was run](../evidence/observed.md) has the details, and what the mock does not imitate.
         `scheduler0-mock calibrate` finds out which quirks your cluster has.
 
         Without `dates-keep-offset`, the mock returns dates in UTC. `zulu-dates-are-local` then does not warn of a date
@@ -140,9 +140,9 @@ struct DifferenceList: ParsableCommand {
         can share one `lastExecutionDateTime`. At a lead of 1, a handler that creates its next job during the call
         causes this itself. Waiting until the job is inactive protects only a single chain of jobs.
 
-        Only the [patched server](evidence/observed.md#14-two-versions-of-the-2026-server) can be cured. Wait until no job
-        is being called, and then post one job with `"status": "inactive"` at a time, until the lead is 0. Repeat that
-        after each event that raises the lead.
+        Only the [patched server](../evidence/observed.md#14-two-versions-of-the-2026-server) can be cured. Wait until
+        no job is being called, and then post one job with `"status": "inactive"` at a time, until the lead is 0. Repeat
+        that after each event that raises the lead.
         """
 
     /// The documented behaviour has a column only where `serve` follows it.

@@ -10,7 +10,7 @@ struct FaultList: ParsableCommand {
         discussion: "Switch one on with 'faults on NAME', or with PUT /__admin/faults/<name>.",
         subcommands: [FaultsOn.self, FaultsOff.self])
 
-    @Flag(help: "Print docs/faults.md.")
+    @Flag(help: "Print docs/reference/faults.md.")
     var markdown = false
 
     func run() { Standard.output.write(markdown ? Self.page : Terminal.hanging(Self.list)) }
@@ -44,7 +44,7 @@ struct FaultList: ParsableCommand {
         return names.isEmpty ? "" : " (optional: \(names.joined(separator: ", ")))"
     }
 
-    // MARK: docs/faults.md
+    // MARK: docs/reference/faults.md
 
     private static var page: String {
         """
@@ -79,10 +79,10 @@ struct FaultList: ParsableCommand {
         `SCHEDULER0_MOCK_FAULTS=precise-dates,new-field`, or a server's `--faults`, names *standing* faults. They are on in
         every test's world, whatever its seed, also after a reset or `DELETE faults`. A fault of the same name in the test or its
         seed wins. A sweep treats a standing fault other than those two as one that the test has set, and then
-        [plans few variants](sweep-reference.md).
+        [plans few variants](sweep.md#less-common-cases).
 
         The last column of the tables below was read in the real server's source code or inferred from it, not measured
-        ([evidence](evidence/server-behaviour.md#14-edge-cases)).
+        ([evidence](../evidence/server-behaviour.md#14-edge-cases)).
 
         \(FaultEntry.Kind.allCases.map(section).joined(separator: "\n\n"))
 

@@ -39,7 +39,7 @@ struct Sweep: ParsableCommand {
     @Flag(name: .shortAndLong, help: "Print every command, and list what was reported or skipped.")
     var verbose = false
 
-    @Flag(help: "Print docs/sweep-rules.md, which explains the rules that a JSON report names.")
+    @Flag(help: "Explain the rules that a JSON report names.")
     var rules = false
 
     @Option(help: ArgumentHelp("Run once under this variant, and exit with the command's exit code.", valueName: "id"))

@@ -1,7 +1,8 @@
 import Scheduler0API
 import WireJSON
 
-/// Completes the rows of a seed that were written by hand or copied from the API's responses. See `docs/seeds.md`.
+/// Completes the rows of a seed that were written by hand or copied from the API's responses.
+/// See `docs/reference/seeds.md`.
 final class SeedRows {
     private static let quickstartID: Int64 = 123
     /// The API's names for fields of an execution.
