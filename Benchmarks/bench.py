@@ -42,6 +42,7 @@ BENCHMARKS = [
     Benchmark("followers", followers.measure, rounds=3),
     Benchmark("day", firing.measure_day),
     Benchmark("sweep", sweep.measure),
+    Benchmark("cold", peers.measure_cold, rounds=5),
     Benchmark("wiremock", peers.measure_wiremock),
     Benchmark("moto", moto_peer.measure),
     Benchmark("rates", run.measure_rates, rounds=3),

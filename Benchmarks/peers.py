@@ -9,6 +9,7 @@ import json
 import statistics
 import subprocess
 import tempfile
+import time
 from collections.abc import Iterator
 from importlib import metadata
 from pathlib import Path
@@ -74,6 +75,39 @@ def wiremock(folder: Path) -> Iterator[str]:
             process.terminate()
 
 
+def stub(method: str, path: str, status: int, text: str) -> dict[str, object]:
+    response = {"status": status, "body": text, "headers": {"Content-Type": "application/json"}}
+    return {"request": {"method": method, "url": path}, "response": response}
+
+
+def measure_cold(subject: Subject) -> Iterator[Figure]:
+    """What a CI job sees: a new process, and one client that sends the three requests in turn."""
+
+    def seconds(start: float, url: str) -> float:
+        client = run.Client(url)
+        for number in range(subject.scaled(10_000)):
+            client.send(*REQUESTS[number % len(REQUESTS)][:3])
+        return time.perf_counter() - start
+
+    start = time.perf_counter()
+    with run.serve(subject.program) as server:
+        ours = seconds(start, server.url)
+        stubs = [
+            stub(method, path, status, server.send(method, path, body).decode())
+            for method, path, body, status, _ in REQUESTS
+        ]
+    yield cost("a cold start and 10,000 mixed requests", ours, "s")
+    if subject.is_release:
+        return
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "mappings").mkdir()
+        Path(folder, "mappings/stubs.json").write_text(json.dumps({"mappings": stubs}))
+        start = time.perf_counter()
+        with wiremock(Path(folder)) as peer:
+            theirs = seconds(start, peer)
+    yield without_floor("that time relative to WireMock's", ours / theirs, at_most=1)
+
+
 def measure_wiremock(subject: Subject) -> Iterator[Figure]:
     """The rounds share one WireMock, because each of its stubs needs a long warm-up."""
     seconds, warm_up, rounds = subject.scaled(3), subject.scaled(30), subject.rounds(7)
@@ -81,9 +115,8 @@ def measure_wiremock(subject: Subject) -> Iterator[Figure]:
         run.fill(server, subject.scaled(1_000))
         for method, path, body, status, goal in REQUESTS:
             text = server.send(method, path, body).decode()
-            response = {"status": status, "body": text, "headers": {"Content-Type": "application/json"}}
             client = run.Client(peer)
-            client.send("POST", "/__admin/mappings", {"request": {"method": method, "url": path}, "response": response})
+            client.send("POST", "/__admin/mappings", stub(method, path, status, text))
             assert json.loads(client.send(method, path, body)) == json.loads(text)
             script = run.wrk_script(Path(folder), method, body)
             run.rate(peer + path, script, warm_up, CONNECTIONS)  # For the JIT compiler.

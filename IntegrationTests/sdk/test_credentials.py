@@ -88,12 +88,11 @@ def test_its_secret_must_be_right(world):
         world.client(row["apiKey"][:-1], row["plaintextSecret"]).list_projects()
 
 
-def test_a_credential_without_scopes(world, api_level):
-    if api_level == "1.0":
-        assert world.api.create_credential(body())["data"]["scopes"] == ["read", "write", "execute"]
-    else:
-        with refused(400, exactly="at least one scope is required"):
-            world.api.create_credential(body())
+def test_a_credential_without_scopes(world):
+    assert world.api.create_credential(body())["data"]["scopes"] == ["read", "write", "execute"]
+    world.admin("PUT", "/settings", {"profile": "realistic"})
+    with refused(400, exactly="at least one scope is required"):
+        world.api.create_credential(body())
 
 
 @pytest.mark.parametrize(

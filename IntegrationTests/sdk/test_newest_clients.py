@@ -76,12 +76,12 @@ def test_accounts(call):
     assert set(call("POST", "/account/rotate-secret", {"oldSecretKey": "ab" * 16}, shape=counts)) == set(counts)
 
 
-def test_credentials(call, api_level):
+def test_credentials(call):
     body = {"createdBy": "", "scopes": ["read"], "expiresInSeconds": 60}
     call("POST", "/credentials", body, 400, str)
     made = call("POST", "/credentials", body | {"createdBy": "go", "archived": False}, 201, CREDENTIAL)
     assert made["plaintextSecret"] and made["expiresAt"] and made["scopes"] == ["read"]
-    call("POST", "/credentials", {"createdBy": "go", "scopes": None}, 400 if api_level == "1.2" else 201, {} if api_level == "1.0" else str)
+    call("POST", "/credentials", {"createdBy": "go", "scopes": None}, 201, {})
     call("PUT", f"/credentials/{made['id']}", {"archived": False, "modifiedBy": "go"}, shape=CREDENTIAL)
     call("POST", f"/credentials/{made['id']}/archive", {"archivedBy": "go"}, 204)
 

@@ -36,7 +36,7 @@ enum Main {
     private static func outcome(of arguments: [String]) -> Int32 {
         do {
             try Scheduler0Mock.checkSubcommand(in: arguments[...])
-            try run(Scheduler0Mock.parseAsRoot(arguments), arguments)
+            try run(Scheduler0Mock.command(for: arguments), arguments)
             return 0
         } catch let failure as CommandFailure {
             if let message = failure.message { Standard.error.write("scheduler0-mock: \(message)\n") }

@@ -31,4 +31,15 @@ struct Scheduler0Mock: ParsableCommand {
                 subcommands: [Prompt.self, CronCommand.self, OpenAPI.self, Routes.self, DifferenceList.self]),
         ],
         defaultSubcommand: Serve.self)
+
+    /// Tries the named subcommand alone first. To parse from the root, ArgumentParser builds that subcommand's options
+    /// and those of `serve` several times, which is half of a debug build's start. Help and errors come from the root,
+    /// because they show the whole command line.
+    static func command(for arguments: [String]) throws -> any ParsableCommand {
+        let named = configuration.subcommands.first { $0.configuration.commandName == arguments.first }
+        if let named, let command = try? named.parseAsRoot(Array(arguments.dropFirst())), type(of: command) == named {
+            return command
+        }
+        return try parseAsRoot(arguments)
+    }
 }

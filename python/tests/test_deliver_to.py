@@ -19,7 +19,7 @@ from sqlalchemy.orm import Session
 
 from scheduler0_mock import Refused
 from scheduler0_mock.forwarding import RECEIVERS
-from scheduler0_mock.receivers.handler_errors import describe
+from scheduler0_mock.receivers.handler_errors import advice
 from scheduler0_mock.receivers.handling import Handling
 
 TENANT = contextvars.ContextVar("tenant")
@@ -258,7 +258,7 @@ async def test_a_handler_that_starts_a_loop_works_as_the_report_advises(schedule
     scheduler0_mock.deliver_to(handle)
     daily(scheduler0_mock)
     assert (await scheduler0_mock.advance_async(days=1)).failed == 1
-    assert "await asyncio.to_thread(scheduler0_mock.advance" in describe(RECEIVERS[scheduler0_mock.url])[0]
+    assert "await asyncio.to_thread(scheduler0_mock.advance" in advice(RECEIVERS[scheduler0_mock.url], False)[0]
     assert (await asyncio.to_thread(scheduler0_mock.advance, days=1)).succeeded == 1
 
 
@@ -429,5 +429,5 @@ async def test_a_manual_run_reaches_the_tests_loop_as_the_report_advises(schedul
     scheduler0_mock.deliver_to(handle)
     daily(scheduler0_mock)
     assert scheduler0_mock.run(1).state == "failed"
-    assert "await asyncio.to_thread(scheduler0_mock.run, 1)" in describe(RECEIVERS[scheduler0_mock.url])[0]
+    assert "await asyncio.to_thread(scheduler0_mock.run, 1)" in advice(RECEIVERS[scheduler0_mock.url], False)[0]
     assert (await asyncio.to_thread(scheduler0_mock.run, 1)).state == "success"

@@ -27,7 +27,8 @@ struct QuotaWatch: Sendable {
         recorder.change { $0.outage = Self.message }
         _ = recorder.obstruct(
             cause: "the execution quota is exhausted", Self.message,
-            advice: "have the operator add executions, and see docs/reference/quotas.md for how to start the jobs again")
+            advice: "have the operator add executions, and see docs/reference/quotas.md for how to start the jobs again"
+        )
     }
 
     /// The server makes an account's jobs inactive in the name of `system`.

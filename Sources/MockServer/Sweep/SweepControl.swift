@@ -113,7 +113,9 @@ enum SweepControl {
     /// Turns any error of `work` into a 400, because it comes from the client's input.
     private static func checked<Value>(_ work: () throws -> Value) throws(ControlError) -> Value {
         do { return try work() } catch {
-            let hint = error is SweepError ? "see docs/reference/sweep.md" : "send traces and results as the server returned them"
+            let hint =
+                error is SweepError
+                ? "see docs/reference/sweep.md" : "send traces and results as the server returned them"
             throw ControlError(status: 400, error: "\(error)", hint: hint)
         }
     }
