@@ -121,3 +121,21 @@ def test_a_replayed_world_goes_to_another_application(cli, program, scheduler0_m
                 replay.terminate()
     assert [path for path, _ in mine.seen] == ["/hooks/due"] * 3
     assert mine.seen[-1][1]["X-Mock-Now"] == "2026-01-03T09:00:00Z"
+
+
+def test_a_recorded_advance_can_be_undone_after_the_replay(cli, program, tmp_path):
+    with Server(now="2026-01-01") as server:
+        server.world().call("POST", "jobs", DAILY)
+        cli("advance", "1d", "--url", server.url)
+        cli("save", "bug.json", "--url", server.url)
+    with receiver() as mine:
+        command = [program, "replay", tmp_path / "bug.json", "--serve", "--forward-to", mine.url]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as replay:
+            try:
+                url = next(line for line in replay.stdout if "listening" in line).split()[-1]
+                for arguments in (["undo"], ["advance", "1d"]):
+                    done = cli(*arguments, "--url", url)
+                    assert done.returncode == 0, done.stderr
+            finally:
+                replay.terminate()
+    assert len(mine.seen) == 1

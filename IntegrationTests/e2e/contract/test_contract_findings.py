@@ -132,12 +132,12 @@ def test_a_finding_has_its_rule_and_the_values_of_the_api(tmp_path):
 
 @pytest.mark.parametrize(
     "release",
-    ["48bf352", "c5d90d6"]
+    ["c5d90d6"]
     + [
         pytest.param(each, marks=pytest.mark.slow)
         for each in (
-            "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "48a156d", "f026547", "236a09d", "cceba55",
-            "8b4dae3", "3c58861", "c9c277f", "d06d1c1",
+            "48bf352", "284c0ab", "1afe4c1", "6f13c3d", "1e99546", "46fdd14", "48a156d", "f026547", "236a09d",
+            "cceba55", "8b4dae3", "3c58861", "c9c277f", "d06d1c1",
         )
     ],
 )

@@ -37,7 +37,8 @@ def test_the_mock_passes_with_its_clock_off_and_the_suites_quota_used_up(tmp_pat
 
     with ThreadPoolExecutor(4) as pool:
         scenarios = ["runs", "runs", "webhooks", "webhooks"]
-        list(pool.map(check, scenarios, ["documented", "server"] * 2, [90, -90, -90, 90]))
+        # The dates stay clear of the last real minute, which the mock refuses.
+        list(pool.map(check, scenarios, ["documented", "server"] * 2, [180, -180, -180, 180]))
 
 
 def test_specs_hold_across_midnight_and_the_end_of_a_month():

@@ -6,7 +6,18 @@ from dataclasses import replace
 
 import pytest
 from support.checkout import ROOT
-from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, rows, run
+from support.cluster_stand_in import (
+    LOGIN,
+    OPERATOR,
+    TEST_KEY,
+    Request,
+    add_users_job,
+    envelope,
+    gateway,
+    mock,
+    rows,
+    run,
+)
 from support.har import entry
 from support.node_2026 import DEPRECATED, node_2026
 
@@ -135,8 +146,7 @@ def test_with_may_harm_the_node_ends_after_the_clean_up(cluster):
 @pytest.mark.parametrize("scopes, option", [(["admin"], "--may-harm"), (["read", "write", "execute"], "--run-jobs")])
 def test_a_run_in_the_users_account_changes_nothing_of_theirs(cluster, scopes, option):
     key = call(cluster, "POST", "credentials", {"createdBy": "me", "scopes": scopes})
-    job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2090-01-01T00:00:00Z"}
-    call(cluster, "POST", "jobs", [{**job, "createdBy": "me"}])
+    add_users_job(cluster)
     call(cluster, "PUT", "ai/settings", {"bedrock_region": "mine"})
     before = rows(cluster), call(cluster, "GET", "ai/settings")
     login = ["--api-key", key["apiKey"], "--api-secret", key["plaintextSecret"], "--account-id", 123]
@@ -168,8 +178,7 @@ def test_feature_3_is_not_added_to_an_account_with_a_one_time_job(cluster):
         is_list = (request.method, request.path) == ("GET", "/jobs")
         return (replace(request, headers={**LOGIN, "X-Account-ID": "123"}) if is_list else request).send(cluster)
 
-    job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2090-01-01T00:00:00Z"}
-    call(cluster, "POST", "jobs", [{**job, "createdBy": "me"}])
+    add_users_job(cluster)
     report, requests = green_run(respond, *OPERATOR, "--only", "features", "--may-harm")
     added = [f"{each.path} {each.body}" for each in requests if each.method == "PUT" and "999999999" not in each.path]
     assert passed(report, "features") > 5 and not [each for each in added if re.search('features/all|Id":3', each)]

@@ -169,7 +169,7 @@ def test_a_rejected_certificate_is_logged_once_with_its_remedy(server):
                 handshake(other, ca_file=server.ca_file)
         url = plain(other.url)
         assert requests.get(url + HEALTH, timeout=60).ok
-    (line,) = other.log.splitlines()
+    _, line = other.log.splitlines()
     assert f"make it trust the authority at {url}/__admin/ca.pem" in line
 
 
@@ -178,7 +178,7 @@ def test_a_handshake_without_tls_is_logged_with_its_remedy(cli):
         assert server.ca_file is None
         assert requests.get(f"{server.url}/__admin/ca.pem", timeout=60).status_code == 404
         assert "does not speak TLS" in cli("healthcheck", "--url", server.url.replace("http:", "https:")).stderr
-    (line,) = server.log.splitlines()
+    _, line = server.log.splitlines()
     assert "start the server with --tls" in line
 
 

@@ -18,7 +18,15 @@ def listed_differences():
     return steps
 
 
-@pytest.mark.parametrize("file", recordings(), ids=lambda file: f"{file.parents[1].name}/{file.name}")
+# `make test` replays every fifth recording, which covers each release, and `test-e2e-slow` the others.
+ROWS = [
+    pytest.param(file, id=f"{file.parents[1].name}/{file.name}", marks=[pytest.mark.slow] if number % 5 else [])
+    for folder in sorted({file.parent for file in recordings()})
+    for number, file in enumerate(sorted(folder.iterdir()))
+]
+
+
+@pytest.mark.parametrize("file", ROWS)
 def test_a_released_recording_differs_only_as_listed(cli, tmp_path, file):
     recording = read_recording(file)
     (tmp_path / "recording.json").write_text(json.dumps(recording))

@@ -49,7 +49,11 @@ def test_the_ids_of_deleted_rows_are_not_used_again_in_a_replay(tmp_path, save):
             save(server)
 
 
-@pytest.mark.parametrize("clock", [{"mode": "real"}, {"mode": "frozen"}, {"mode": "ticking", "rate": 60}])
+@pytest.mark.parametrize("clock", [
+    {"mode": "real"},
+    pytest.param({"mode": "frozen"}, marks=pytest.mark.slow),
+    pytest.param({"mode": "ticking", "rate": 60}, marks=pytest.mark.slow),
+])
 @pytest.mark.scheduler0_mock(profile="server", deliveries="simulated")
 def test_at_its_limit_a_recording_keeps_the_latest_steps(scheduler0_mock, save, clock):
     world = scheduler0_mock
@@ -123,6 +127,7 @@ def test_a_database_over_the_limit_is_named_with_the_remedy(cli, tmp_path, save)
         assert save(server)["start"]["omittedSteps"] > 0
 
 
+@pytest.mark.slow
 def test_an_incomplete_recording_with_steps_goes_only_to_a_new_or_empty_file(cli, tmp_path):
     (tmp_path / "empty.json").touch()
     (tmp_path / "default.json").write_text("an earlier recording")

@@ -107,6 +107,14 @@ def rows(url, account=123):
     }
 
 
+def add_users_job(url):
+    """Gives account 123 a one-time job, and waits until it is listed."""
+    job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2099-01-01T00:00:00Z"}
+    body = json.dumps([{**job, "createdBy": "user"}]).encode()
+    assert Request("POST", "/api/v1/jobs", {**LOGIN, "X-Account-ID": "123"}, body).send(url).status == 202
+    assert rows(url)["jobs"] or rows(url)["jobs"]
+
+
 def with_voters(url, suffrages=("Voter", "Voter", "Voter")):
     """Responds as the leader of a cluster with these members."""
 

@@ -3,7 +3,18 @@
 import json
 from types import SimpleNamespace
 
-from support.cluster_stand_in import TEST_KEY, LOGIN, OPERATOR, Request, Response, gateway, mock, rows, run
+from support.cluster_stand_in import (
+    LOGIN,
+    OPERATOR,
+    TEST_KEY,
+    Request,
+    Response,
+    add_users_job,
+    gateway,
+    mock,
+    rows,
+    run,
+)
 from support.other_documents import correct_write, is_for, our_document
 
 UNROUTED = Response(404, b"404 page not found\n", {"Content-Type": "text/plain"})
@@ -42,8 +53,7 @@ def runner(tmp_path, **every_server):
             return handler(request, url)
 
         with mock(**{"no_admin": True, **every_server, **server}) as url, gateway(respond) as front:
-            job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2099-01-01T00:00:00Z"}
-            assert post(url, "jobs", [{**job, "createdBy": "user"}]).status == 202
+            add_users_job(url)
             options += (*log_in(url, login), "--openapi", tmp_path / "own.json", f"--report=json={tmp_path}/report")
             before = live_rows(url)
             result = run("contract", "--base-url", front.url, *options)

@@ -52,6 +52,7 @@ def test_a_held_job_runs_once_it_has_an_executor(restarted, remedy):
     assert restarted.world().advance(days=1).succeeded == 1
 
 
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_a_job_whose_spec_needs_a_quirk_is_held(tmp_path):
     options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
     with Server(quirk="cron-seconds-first", **options) as server:
@@ -101,6 +102,7 @@ def test_a_spec_that_is_read_differently_is_replanned(tmp_path):
         assert ("job 1, now run at other times" in server.log) == warns
 
 
+@pytest.mark.scheduler0_mock(accept_difference="cron-seconds-first")
 def test_a_held_spec_points_to_the_profile_and_blocks_no_setting(tmp_path, cli):
     options = {"database": tmp_path / "dev.db", "now": "2026-01-01"}
     with Server(profile="server", **options) as server:

@@ -64,7 +64,10 @@ public final class RunningServer: Sendable {
             actor.followsClock = true
         }
         try await world().freeze()
-        _ = try await world().call("PUT", "settings", ["deliveries": "live"])
+        // A write makes `undo` ask for `--force`, so none is made without need.
+        if try await world().call("GET", "settings")["deliveries"] != "live" {
+            _ = try await world().call("PUT", "settings", ["deliveries": "live"])
+        }
         if let world = worlds.find(.default) { await forward(in: world.actor) }
     }
 
