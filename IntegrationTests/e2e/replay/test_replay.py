@@ -167,7 +167,8 @@ def test_an_older_release_may_differ_as_intended(scheduler0_mock, assert_replays
     assert replay(recording)[0] == 1
     del recording["revision"]
     code, output = replay(recording)
-    *_, added, reworded, result = output.splitlines()
+    profile, added, reworded, result = output.splitlines()
+    assert "/profile is" in profile and profile.endswith("the field is new")
     assert code == 0
     assert "/data/description is" in added
     assert added.endswith("the field is new (and 1 more like it)")
@@ -183,7 +184,8 @@ def test_every_step_runs_and_each_difference_is_listed(scheduler0_mock, assert_r
     first["response"]["status"] = 400
     last["response"]["body"] = last["response"]["body"].replace('"id":123', '"id":5')
     code, output = replay({**recording, "revision": 3, "server": "0.3.0"})
-    *_, status, field, result = output.splitlines()
+    profile, status, field, result = output.splitlines()
+    assert "/profile is" in profile and profile.endswith("the field is new")
     assert code == 1
     assert f"step {first['step']} (" in status and status.endswith("the status is 200, but 400 was recorded")
     assert f"step {last['step']} (" in field and field.endswith("/data/id is 123, but 5 was recorded")

@@ -112,7 +112,8 @@ def add_users_job(url):
     job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2099-01-01T00:00:00Z"}
     body = json.dumps([{**job, "createdBy": "user"}]).encode()
     assert Request("POST", "/api/v1/jobs", {**LOGIN, "X-Account-ID": "123"}, body).send(url).status == 202
-    assert rows(url)["jobs"] or rows(url)["jobs"]
+    rows(url)  # The first list may lack the job, as in production.
+    assert rows(url)["jobs"]
 
 
 def with_voters(url, suffrages=("Voter", "Voter", "Voter")):
