@@ -5,12 +5,16 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from support.raw_world import JOB, RawWorld
 
-TOMORROW = (datetime.now(timezone.utc) + timedelta(days=1)).isoformat(timespec="seconds")
+TOMORROW = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT09:00:00Z")
 
 
 @pytest.mark.parametrize("steps, options, fails", [
     ("late advance", {}, True),
     ("flask advance", {}, True),
+    ("read late advance", {}, True),
+    ("far advance", {}, True),
+    ("read far advance", {}, False),
+    ("read far late advance", {}, True),
     ("late", {}, False),
     ("late zero", {}, False),
     ("late advance delete", {}, False),
@@ -29,6 +33,8 @@ def test_the_rule(scheduler0_mock, steps, options, fails):
     world.call("PUT", "test", {"options": options, "report": True})
     actions = {
         "late": lambda: raw.job("", startDate=TOMORROW),
+        "read": lambda: world.now,
+        "far": lambda: raw.job("", startDate="2090-01-01T00:00:00Z"),
         "early": lambda: raw.job("", startDate="2026-01-01T09:00:00Z"),
         "yearly": lambda: raw.job("0 0 0 1 11 *"),
         "flask": lambda: raw.flask_job("tea", days=1, start_date=TOMORROW),
@@ -52,8 +58,8 @@ def test_pytest_names_the_option_that_shares_the_clock(pytester):
         import pytest
         from scheduler0.types import JobRequestBody
 
-        def remind(world, days):
-            start = (datetime.now(timezone.utc) + timedelta(days=days)).isoformat()
+        def remind(world, days, now=None):
+            start = ((now or datetime.now(timezone.utc)) + timedelta(days=days)).isoformat()
             world.client().create_job(
                 JobRequestBody(project_id=123, executor_id=456, timezone="UTC", created_by="me", start_date=start))
             assert world.advance(days=14).fired == 0
@@ -61,10 +67,13 @@ def test_pytest_names_the_option_that_shares_the_clock(pytester):
         def test_on_the_real_clock(scheduler0_mock):
             remind(scheduler0_mock, 1)
 
+        def test_with_the_worlds_time_as_an_argument(scheduler0_mock):
+            remind(scheduler0_mock, 5000, now=scheduler0_mock.now)
+
         @pytest.mark.scheduler0_mock(sync_time=True)
         def test_on_the_worlds_clock(scheduler0_mock):
             remind(scheduler0_mock, 5000)
     """)
     result = pytester.runpytest_subprocess()
-    result.assert_outcomes(passed=1, failed=1)
+    result.assert_outcomes(passed=2, failed=1)
     result.stdout.fnmatch_lines(["*_ test_on_the_real_clock _*", "clocks-differ: the test pass*", "*sync_time=True*"])

@@ -4,7 +4,8 @@ import WireJSON
 /// Handles `/clock`. The steps of an advance are in `World+Advance.swift`.
 package enum ClockControl {
     package static func getClock(_ request: ControlRequest) throws -> HTTPResponse {
-        ControlResponse.json(try overview(request.engine))
+        request.engine.sinceLoad.readings.insert(request.engine.clock.now.secondOfDay)
+        return ControlResponse.json(try overview(request.engine))
     }
 
     package static func advanceClock(_ request: ControlRequest) throws -> any HandlerReturn {

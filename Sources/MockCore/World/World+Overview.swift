@@ -47,7 +47,8 @@ extension World {
 
     /// A job that the application has probably scheduled by the real clock, so that no advance could reach it.
     ///
-    /// The world's year is a constant, so that a test with fixed dates cannot begin to fail as real time passes.
+    /// The world's year is a constant, so that a test with fixed dates cannot begin to fail as real time passes. A
+    /// start that is whole days after a reading of the world's clock has been computed from that reading.
     package func unreachableJob(wall: Instant) -> UnreachableJob? {
         let endOf2026 = Instant(seconds: 1_798_761_600)
         guard engine.sinceLoad.hasAdvanced, !engine.sinceLoad.hasRunJob, engine.clock.latest < min(endOf2026, wall)
@@ -56,6 +57,7 @@ extension World {
             for api in apis {
                 for job in try Schedules(engine: engine, db: db, source: api.jobSource).plannedSinceLoad(after: wall) {
                     guard let start = try api.start(of: job, db), start > wall,
+                        !engine.sinceLoad.readings.contains(start.secondOfDay),
                         let summary = try api.summaries(of: [job], db).first, summary.isActive
                     else { continue }
                     return UnreachableJob(id: summary.id, start: start, worldTime: engine.clock.latest)
