@@ -118,11 +118,11 @@ package struct JUnitReport: Sendable {
     /// The `system-out` element, with the summary, the coverage and the warnings.
     private var output: String {
         let words = ReportWords(report)
-        let warnings = report.findings.filter { $0.severity == .warning }.flatMap { finding in
-            finding.occurrences.map { "warning (\(PlainText.oneLine(finding.cause.id))): \($0.line)" }
-                + [finding.summary?.advice].compactMap { $0.map { "to do: \(PlainText.oneLine($0))" } }
+        var lines = [words.summary, words.coverage] + words.remarks
+        for finding in report.findings where finding.severity == .warning {
+            lines += finding.occurrences.map { "warning (\(PlainText.oneLine(finding.cause.id))): \($0.line)" }
+            if let advice = finding.summary?.advice { lines.append("to do: \(PlainText.oneLine(advice))") }
         }
-        let lines = [words.summary, words.coverage] + words.remarks + warnings
         return "    <system-out>\(MarkupText.escaped(lines.joined(separator: "\n")))</system-out>\n"
     }
 

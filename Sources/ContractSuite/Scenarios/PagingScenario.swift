@@ -66,15 +66,17 @@ enum PagingScenario {
                 expiresInSeconds: 3600 * Int64(shuffled[index] + 1))
             credentials.append(try await client.createCredential(credential).id)
         }
-        let jobs = (0..<rowCount).map { index in
+        func date(in year: Int, _ index: Int) -> Timestamp {
+            let day: Int = 10 + shuffled[index % rowCount]
+            return Timestamp(text: "\(year)-01-\(day)T12:00:00+01:00")
+        }
+        let zones = ["UTC", "Europe/Berlin"]
+        let specs = ["@daily", "0 9 * * 1", "@hourly"]
+        let jobs = (0..<rowCount).map { (index: Int) -> JobCreate in
             JobCreate(
-                projectID: projects[index % 4], timezone: ["UTC", "Europe/Berlin"][index % 2],
-                executorID: executors[shuffled[index]],
-                spec: ["@daily", "0 9 * * 1", "@hourly"][index % 3],
-                startDate: Timestamp(text: "2097-01-\(10 + shuffled[(index + 1) % rowCount])T12:00:00+01:00"),
-                endDate: Timestamp(text: "2098-01-\(10 + shuffled[(index + 2) % rowCount])T12:00:00+01:00"),
-                retryMax: Int64(index % 4), status: .inactive,
-                createdBy: test.author)
+                projectID: projects[index % 4], timezone: zones[index % 2], executorID: executors[shuffled[index]],
+                spec: specs[index % 3], startDate: date(in: 2097, index + 1), endDate: date(in: 2098, index + 2),
+                retryMax: Int64(index % 4), status: .inactive, createdBy: test.author)
         }
         // The jobs of one batch can have the same date.
         var made: [Job] = []

@@ -53,6 +53,9 @@ struct EventStream: Sendable {
             return Array("id: \(last)\nevent: missed\ndata: {\"firstId\":\(feed.firstID)}\n\n".utf8)
         }
         last = events.last?.id ?? last
-        return events.flatMap { Array("id: \($0.id)\nevent: \($0.name)\ndata: ".utf8) + $0.data + [10, 10] }
+        return events.flatMap { event -> [UInt8] in
+            let head = [UInt8]("id: \(event.id)\nevent: \(event.name)\ndata: ".utf8)
+            return head + event.data + "\n\n".utf8
+        }
     }
 }

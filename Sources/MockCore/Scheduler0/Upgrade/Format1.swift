@@ -87,6 +87,9 @@ enum Format1 {
 
     private static func bytes(hex: String) -> [UInt8] {
         let digits = hex.compactMap(\.hexDigitValue)
-        return stride(from: 1, to: digits.count, by: 2).map { UInt8(digits[$0 - 1] * 16 + digits[$0]) }
+        return stride(from: 1, to: digits.count, by: 2).map { (index: Int) in
+            let high: Int = digits[index - 1] * 16
+            return UInt8(high + digits[index])
+        }
     }
 }
