@@ -232,7 +232,9 @@ if build != nil {
 
 if build == "debug" {
     // Every start of the program and every request spend much of their time in these small modules.
-    compile(["CivilTime", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "WireJSON"], with: "-O")
+    compile(
+        ["CivilTime", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "Scheduler0MockUserInput", "WireJSON"],
+        with: "-O")
 }
 
 if build == "release" {

@@ -11,7 +11,13 @@ import Testing
         let lines: [Substring]
     }
 
+    private static let all = Result { try read("Sources") + read("Tests") }
+
     static func sources(under folder: String) throws -> [Source] {
+        try all.get().filter { $0.path.hasPrefix(folder + "/") }
+    }
+
+    private static func read(_ folder: String) throws -> [Source] {
         let base = root.appendingPathComponent(folder)
         let files = FileManager.default.enumerator(at: base, includingPropertiesForKeys: nil)
         return try (files?.compactMap { $0 as? URL } ?? []).filter { $0.pathExtension == "swift" }.map { url in

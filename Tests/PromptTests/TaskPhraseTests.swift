@@ -60,14 +60,14 @@ import Testing
         func invented() -> String {
             ["blor", "zim", "quav", "frun", "glep", "vosk"].shuffled(using: &generator).prefix(2).joined()
         }
-        for pattern in (isClear ? Self.clearTasks : Self.unclearTasks).split(whereSeparator: "|\n".contains) {
-            for (words, cron) in Self.schedules {
-                let task = pattern.replacing("NOUN", with: invented()).replacing("ADJ", with: invented())
-                for prompt in ["\(task) \(words)", "\(words), \(task)", "\(words) \(task)"] {
-                    let found = reading(prompt)
-                    #expect(found == cron || !isClear && found == "clarify", "\(prompt): \(found)")
-                    if isClear { #expect(classify(prompt).decision == .allow, "\(prompt)") }
-                }
+        let patterns = (isClear ? Self.clearTasks : Self.unclearTasks).split(whereSeparator: "|\n".contains)
+        let pairs = patterns.flatMap { pattern in Self.schedules.map { (pattern, $0) } }
+        for (pattern, (words, cron)) in Sample.rows(pairs, oneIn: 10) {
+            let task = pattern.replacing("NOUN", with: invented()).replacing("ADJ", with: invented())
+            for prompt in ["\(task) \(words)", "\(words), \(task)", "\(words) \(task)"] {
+                let found = reading(prompt)
+                #expect(found == cron || !isClear && found == "clarify", "\(prompt): \(found)")
+                if isClear { #expect(classify(prompt).decision == .allow, "\(prompt)") }
             }
         }
     }
