@@ -40,7 +40,7 @@ import WireJSON
     @Test(.without("first-run-at-once")) func aReadForAHintLogsItsError() {
         let hints: [String: (World) -> Void] = [
             "the next run": { _ = $0.nextRun },
-            "the idle jobs": { _ = $0.idleJobs(amongFirst: 1) },
+            "the jobs": { _ = $0.describeJobs(first: 1) },
             "the jobs that the quota stopped": { _ = $0.quotaNotice },
             "the notices about workers": { _ = $0.workerNotices },
             "the scripted outcomes": { _ = $0.unsentWebhookNotices },

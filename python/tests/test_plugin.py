@@ -165,7 +165,7 @@ def test_never(scheduler0_mock):
     scheduler0_mock.sink("quickstart").wait()  # A job without a start runs at once, whatever its spec.
     assert scheduler0_mock.advance(days=7).fired == 7
 """)
-    assert "job 1, `0 0 9 30 2 *`: impossible" in text
+    assert "job 1, `0 0 9 30 2 *` (" in text and ", UTC): impossible" in text
     # The assertion itself is short enough to be read.
     assert "Advance(from_=2026-01-01T00:00:00Z, to=2026-01-08T00:00:00Z, fired=0, succeeded=0, failed=0).fired" in text
 

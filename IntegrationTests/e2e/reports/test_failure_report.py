@@ -32,6 +32,18 @@ def test_an_unused_world_shows_its_clock_and_url(scheduler0_mock):
     ]
 
 
+@pytest.mark.scheduler0_mock(strict=False)
+def test_an_error_after_the_response_comes_first(scheduler0_mock):
+    for _ in range(2):
+        scheduler0_mock.call("POST", "test/handler-error", {"message": "KeyError: 'job'"})
+    assert report(scheduler0_mock).splitlines()[:2] == [
+        "the handler failed, although its response was a success: KeyError: 'job'",
+        "clock: frozen, 2026-01-01T00:00:00Z; no upcoming run",
+    ]
+    scheduler0_mock.reset()
+    assert "KeyError" not in report(scheduler0_mock)
+
+
 @pytest.mark.scheduler0_mock(accept_difference="unknown-route")
 def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
     world = scheduler0_mock
@@ -47,6 +59,8 @@ def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
         "  2026-01-03T09:00:00Z job 1 to the sink quickstart: answered 422, 2 times",
         '      {"received":true}',
         "clock: frozen, 2026-01-04T00:00:00Z; next run 2026-01-04T09:00:00Z",
+        "  job 1, `0 0 9 * * *` (at 09:00 every day, UTC): next run 2026-01-04T09:00:00Z; "
+        "last run 2026-01-03T09:00:00Z",
         "requests:",
         "  503 POST /jobs  (fault status)",
         "  202 POST /jobs",

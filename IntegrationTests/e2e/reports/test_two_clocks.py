@@ -5,7 +5,7 @@ from datetime import datetime, timedelta, timezone
 import pytest
 from support.raw_world import JOB, RawWorld
 
-TOMORROW = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT09:00:00Z")
+TOMORROW = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT09:14:37Z")
 
 
 @pytest.mark.parametrize("steps, options, fails", [
@@ -34,7 +34,7 @@ def test_the_rule(scheduler0_mock, steps, options, fails):
     actions = {
         "late": lambda: raw.job("", startDate=TOMORROW),
         "read": lambda: world.now,
-        "far": lambda: raw.job("", startDate="2090-01-01T00:00:00Z"),
+        "far": lambda: raw.job("", startDate="2090-07-01T09:30:00+02:00"),
         "early": lambda: raw.job("", startDate="2026-01-01T09:00:00Z"),
         "yearly": lambda: raw.job("0 0 0 1 11 *"),
         "flask": lambda: raw.flask_job("tea", days=1, start_date=TOMORROW),

@@ -1,12 +1,5 @@
 package import CivilTime
-package import WireJSON
-
-/// A job that has no next run.
-package struct IdleJob: Sendable {
-    package let id: JSON
-    package let spec: String
-    package let reason: String
-}
+import WireJSON
 
 /// A job of a test that starts after the real present, while the world's clock is far behind that.
 package struct UnreachableJob: Sendable, CustomStringConvertible {
@@ -48,7 +41,7 @@ extension World {
     /// A job that the application has probably scheduled by the real clock, so that no advance could reach it.
     ///
     /// The world's year is a constant, so that a test with fixed dates cannot begin to fail as real time passes. A
-    /// start that is whole days after a reading of the world's clock has been computed from that reading.
+    /// start that is whole minutes after a reading of the world's clock counts as computed from that reading.
     package func unreachableJob(wall: Instant) -> UnreachableJob? {
         let endOf2026 = Instant(seconds: 1_798_761_600)
         guard engine.sinceLoad.hasAdvanced, !engine.sinceLoad.hasRunJob, engine.clock.latest < min(endOf2026, wall)
@@ -57,7 +50,7 @@ extension World {
             for api in apis {
                 for job in try Schedules(engine: engine, db: db, source: api.jobSource).plannedSinceLoad(after: wall) {
                     guard let start = try api.start(of: job, db), start > wall,
-                        !engine.sinceLoad.readings.contains(start.secondOfDay),
+                        !engine.sinceLoad.readings.contains(start.secondOfMinute),
                         let summary = try api.summaries(of: [job], db).first, summary.isActive
                     else { continue }
                     return UnreachableJob(id: summary.id, start: start, worldTime: engine.clock.latest)
@@ -67,12 +60,16 @@ extension World {
         }
     }
 
-    package func idleJobs(amongFirst count: Int) -> [IdleJob] {
-        let jobs = engine.readForHint("the idle jobs") { db in
+    /// A line for each of the first jobs, with its schedule, its next run or why it has none, and its last run.
+    package func describeJobs(first count: Int) -> [String] {
+        let jobs = engine.readForHint("the jobs") { db in
             try apis.flatMap { try $0.listJobs(limit: Int64(count), db).jobs }
         }
-        return (jobs ?? []).prefix(count).compactMap { job in
-            job.reason.map { IdleJob(id: job.id, spec: job.spec, reason: job.blockedBy ?? $0) }
+        return (jobs ?? []).prefix(count).map { job in
+            let schedule = job.spec.isEmpty ? "one-time" : "`\(job.spec)` (\(job.words), \(job.timezone))"
+            let next = job.next.map { "next run \($0.rfc3339())" } ?? job.blockedBy ?? job.reason ?? "no next run"
+            let last = job.last.map { "; last run \($0.at.rfc3339())" } ?? ""
+            return "job \(job.id.stringValue ?? job.id.text), \(schedule): \(next)\(last)"
         }
     }
 

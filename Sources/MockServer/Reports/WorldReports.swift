@@ -12,6 +12,7 @@ final class WorldReports: WorldObserver {
         var mode = StrictMode()
         var hasVerdict = false
         var hasUnreachableJob = false
+        var lateError: String?
     }
 
     /// The report of this world's test.
@@ -76,7 +77,14 @@ final class WorldReports: WorldObserver {
         missingPath.keepFinding()
     }
 
-    func add(handlerError error: String) { add(WebhookFailures.finding(ofError: error, isInVariant: hasVariant())) }
+    /// The test's first error that a handler's response does not show.
+    var lateError: String? { test.withLock { $0.lateError } }
+
+    func add(handlerError error: String) {
+        let finding = WebhookFailures.finding(ofError: error, isInVariant: hasVariant())
+        test.withLock { $0.lateError = $0.lateError ?? FindingText(finding).sentence }
+        add(finding)
+    }
 
     /// A variant may have kept the test's other jobs from running.
     func add(_ job: UnreachableJob, advice: String) {
@@ -109,6 +117,7 @@ final class WorldReports: WorldObserver {
     }
 
     func didReset(in turn: ObservedTurn) {
+        test.withLock { $0.lateError = nil }
         missingHandlers.forgetJobs()
         webhookFailures.forget()
         server.redirectedWrites.stopWaiting(in: world)

@@ -11,11 +11,8 @@ extension FailureReport {
         let held = facts.heldWebhooks.prefix(Self.shortList).map {
             "  the webhook of \($0.subject) is due, and comes before the next request or advance"
         }
-        if let next = facts.nextRun { return ["\(state); next run \(next.rfc3339())"] + held }
-        return ["\(state); no upcoming run"] + held
-            + facts.idleJobs.map { job in
-                "  job \(job.id.plainText), \(job.spec.isEmpty ? "one-time" : "`\(job.spec)`"): \(job.reason)"
-            }
+        let next = facts.nextRun.map { "next run \($0.rfc3339())" } ?? "no upcoming run"
+        return ["\(state); \(next)"] + held + facts.jobs.map { "  \($0)" }
     }
 
     /// Whether the application's clock may differ from the world's. Only some test runners can tell.

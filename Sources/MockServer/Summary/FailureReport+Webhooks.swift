@@ -36,7 +36,11 @@ extension FailureReport {
     private func counts(_ webhook: CompletedDelivery) -> Bool { webhook.hasFailedAtReceiver && !acceptsFailedWebhooks }
 
     /// The failed webhooks that the test has not expected.
-    var webhooksThatCount: [String] { lines(ofFailed: deliveries.filter(counts), "webhooks that failed") }
+    var webhooksThatCount: [String] {
+        let failed = lines(ofFailed: deliveries.filter(counts), "webhooks that failed")
+        guard let lateError, !acceptsFailedWebhooks else { return failed }
+        return [lateError] + failed
+    }
 
     var otherFailedWebhooks: [String] {
         let others = deliveries.filter { !$0.delivered.outcome.succeeded && !counts($0) }

@@ -17,6 +17,7 @@ struct FailureReport {
     let pending: [PendingDeliveries.Row]
     let failedRuns: [FailedRun]
     let missingPath: [String]
+    let lateError: String?
     /// Whether the test has said that its webhooks may fail.
     let acceptsFailedWebhooks: Bool
     /// What the application's clock shows, if the test runner knows.

@@ -24,7 +24,7 @@ enum TestSummary {
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all.map(MaskedRequest.init),
                 deliveries: world.deliveries.rows.all, pending: world.pending.rows, failedRuns: world.failures.rows,
-                missingPath: world.reports.missingPath.lines,
+                missingPath: world.reports.missingPath.lines, lateError: world.reports.lateError,
                 acceptsFailedWebhooks: accepted.contains(Hazard.webhookFailed.rawValue),
                 applicationTime: runner.instant("applicationTime"),
                 clockAdvice: runner.text("clockAdvice") ?? FailureReport.usualClockAdvice)

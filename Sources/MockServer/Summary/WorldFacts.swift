@@ -12,7 +12,7 @@ struct WorldFacts: Sendable {
     let nextRun: Instant?
     let heldWebhooks: [Delivery]
     let unreachableJob: UnreachableJob?
-    let idleJobs: [IdleJob]
+    let jobs: [String]
     let faults: [ActiveFault]
     let differences: [Difference]
     let quotaNotice: String?
@@ -35,7 +35,7 @@ struct WorldFacts: Sendable {
         heldWebhooks = actor.webhooks.held.deliveries
         nextRun = [world.nextRun, world.nextRun(after: heldWebhooks)].compactMap(\.self).min()
         unreachableJob = world.unreachableJob(wall: turn.wall)
-        idleJobs = world.idleJobs(amongFirst: FailureReport.shortList)
+        jobs = world.describeJobs(first: FailureReport.shortList)
         faults = world.activeFaults
         differences = world.differences
         quotaNotice = world.quotaNotice

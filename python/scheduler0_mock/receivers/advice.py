@@ -30,7 +30,7 @@ def advice_for(target: Target, handling: Handling) -> Iterator[str]:
 
     if target.is_ambiguous and handling.errors:
         yield f"the signature of the target is ambiguous; {_other_interfaces(target)}"
-    if handling.lacks_lifespan and raised(AttributeError, KeyError, RuntimeError):
+    if handling.lacks_lifespan and raised(AttributeError, RuntimeError):
         yield (
             "no running lifespan was found for the application; if it needs one, use "
             "`with TestClient(app) as client` and pass lifespan=client to deliver_to()"
