@@ -17,9 +17,6 @@ public struct Instant: Hashable, Comparable, Sendable {
     /// Whole seconds since the epoch, rounded towards the past.
     public var secondsRoundedDown: Int64 { milliseconds.flooredQuotient(by: 1000) }
 
-    /// Whole seconds since the last full minute.
-    package var secondOfMinute: Int64 { secondsRoundedDown.flooredRemainder(by: 60) }
-
     /// Whole seconds since the epoch, rounded towards the future.
     public var secondsRoundedUp: Int64 {
         secondsRoundedDown + (milliseconds.flooredRemainder(by: 1000) == 0 ? 0 : 1)

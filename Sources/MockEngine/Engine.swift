@@ -176,6 +176,4 @@ package struct SinceLoad {
     package var sequence: Int64 = 0
     package var hasAdvanced = false
     package var hasRunJob = false
-    /// The seconds of the minute at which a client has read the clock.
-    package var readings: Set<Int64> = []
 }

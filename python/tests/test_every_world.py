@@ -128,7 +128,7 @@ FIVE_FIELDS = HEADER + "def test_it(scheduler0_mock): create(scheduler0_mock, '0
 def test_each_way_to_accept_a_difference_works(pytester, fails, passes):
     text = fails(FIVE_FIELDS, STRICT, ACCEPT, "executor-required")
     assert f"or {ACCEPT} cron-seconds-first" in text
-    marker = text.partition("To accept cron-seconds-first: ")[2].partition("\n")[0]
+    marker = text.partition("If that is meant, add ")[2].partition("\n")[0]
     marked = FIVE_FIELDS.replace("def test_it", f"{marker}\ndef test_it")
     assert "cron-seconds-first (1, accepted)" in passes(marked, STRICT).stdout.str()
     command = [sys.executable, "-m", "pytest", STRICT]

@@ -13,8 +13,7 @@ TOMORROW = (datetime.now(timezone.utc) + timedelta(days=1)).strftime("%Y-%m-%dT0
     ("flask advance", {}, True),
     ("read late advance", {}, True),
     ("far advance", {}, True),
-    ("read far advance", {}, False),
-    ("read far late advance", {}, True),
+    ("read far advance", {}, True),
     ("late", {}, False),
     ("late zero", {}, False),
     ("late advance delete", {}, False),
@@ -68,7 +67,7 @@ def test_pytest_names_the_option_that_shares_the_clock(pytester):
             remind(scheduler0_mock, 1)
 
         def test_with_the_worlds_time_as_an_argument(scheduler0_mock):
-            remind(scheduler0_mock, 5000, now=scheduler0_mock.now)
+            remind(scheduler0_mock, 30, now=scheduler0_mock.now)
 
         @pytest.mark.scheduler0_mock(sync_time=True)
         def test_on_the_worlds_clock(scheduler0_mock):

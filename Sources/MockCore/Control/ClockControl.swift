@@ -4,8 +4,7 @@ import WireJSON
 /// Handles `/clock`. The steps of an advance are in `World+Advance.swift`.
 package enum ClockControl {
     package static func getClock(_ request: ControlRequest) throws -> HTTPResponse {
-        request.engine.sinceLoad.readings.insert(request.engine.clock.now.secondOfMinute)
-        return ControlResponse.json(try overview(request.engine))
+        ControlResponse.json(try overview(request.engine))
     }
 
     package static func advanceClock(_ request: ControlRequest) throws -> any HandlerReturn {

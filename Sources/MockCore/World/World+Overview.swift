@@ -40,8 +40,7 @@ extension World {
 
     /// A job that the application has probably scheduled by the real clock, so that no advance could reach it.
     ///
-    /// The world's year is a constant, so that a test with fixed dates cannot begin to fail as real time passes. A
-    /// start that is whole minutes after a reading of the world's clock counts as computed from that reading.
+    /// The world's year is a constant, so that a test with fixed dates cannot begin to fail as real time passes.
     package func unreachableJob(wall: Instant) -> UnreachableJob? {
         let endOf2026 = Instant(seconds: 1_798_761_600)
         guard engine.sinceLoad.hasAdvanced, !engine.sinceLoad.hasRunJob, engine.clock.latest < min(endOf2026, wall)
@@ -50,7 +49,6 @@ extension World {
             for api in apis {
                 for job in try Schedules(engine: engine, db: db, source: api.jobSource).plannedSinceLoad(after: wall) {
                     guard let start = try api.start(of: job, db), start > wall,
-                        !engine.sinceLoad.readings.contains(start.secondOfMinute),
                         let summary = try api.summaries(of: [job], db).first, summary.isActive
                     else { continue }
                     return UnreachableJob(id: summary.id, start: start, worldTime: engine.clock.latest)

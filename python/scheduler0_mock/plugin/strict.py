@@ -32,6 +32,6 @@ def fail_on(findings: list[Any], explains: bool = False) -> None:
         lines.append(f"  in {each.get('source') or 'the default world'}: {each['sentence']}")
         lines += [f"      {each['advice']}"] if each.get("advice") else []
     for cause in dict.fromkeys(each["name"] for each in findings if each["name"]):
-        lines.append(f'To accept {cause}: @pytest.mark.scheduler0_mock(accept_difference="{cause}")')
+        lines.append(f'If that is meant, add @pytest.mark.scheduler0_mock(accept_difference="{cause}")')
         lines.append(f"  or --scheduler0-mock-accept-difference {cause}")
     raise pytest.fail.Exception(printable("\n".join(lines)), pytrace=False)
