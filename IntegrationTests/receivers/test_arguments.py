@@ -99,6 +99,22 @@ def test_a_hidden_lifespan_needs_the_argument_that_the_report_names(world):
     assert (next_status(world), "has ended" in report(world)) == (500, True)
 
 
+ADVICE = ["lifespan=", "POST http://testserver/deu; if it has that route"]
+
+
+@pytest.mark.parametrize("path, handler, advice", [
+    ("/due", lambda: {}["data"], []),
+    ("/due", asyncio.get_running_loop, []),
+    ("/due", lambda: FastAPI().state.pool, ADVICE[:1]),
+    ("/deu", lambda: "", ADVICE[1:]),
+])
+@pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
+def test_advice_follows_from_the_failure(world, path, handler, advice):
+    world.deliver_to(with_route(FastAPI(), handler), path)
+    assert next_status(world) >= 400
+    assert [each for each in ADVICE if each in report(world)] == advice
+
+
 def test_a_coroutine_runs_on_the_loop_of_litestars_client(world):
     async def due(webhook):
         assert threading.current_thread() is thread

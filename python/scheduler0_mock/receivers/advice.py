@@ -30,7 +30,7 @@ def advice_for(target: Target, handling: Handling) -> Iterator[str]:
 
     if target.is_ambiguous and handling.errors:
         yield f"the signature of the target is ambiguous; {_other_interfaces(target)}"
-    if handling.lacks_lifespan and raised(AttributeError, RuntimeError):
+    if handling.lacks_lifespan and raised(AttributeError):
         yield (
             "no running lifespan was found for the application; if it needs one, use "
             "`with TestClient(app) as client` and pass lifespan=client to deliver_to()"
@@ -46,9 +46,10 @@ def advice_for(target: Target, handling: Handling) -> Iterator[str]:
             "and Flask's async views do, use `await asyncio.to_thread(scheduler0_mock.advance, ...)`"
         )
     if not target.is_function and handling.response and handling.response.status in (400, 404, 421):
+        webhook = handling.webhook
         yield (
-            f"the application was called as {handling.webhook.scheme}://{handling.webhook.host}; if it expects another "
-            "host or a path prefix, pass host= or root_path= to deliver_to()"
+            f"the application got {webhook.method} {webhook.scheme}://{webhook.host}{webhook.path}; if it has that "
+            "route, but under another host or a path prefix, pass host= or root_path= to deliver_to()"
         )
 
 
