@@ -32,9 +32,9 @@ SOURCES       := Package.swift Sources Tests IntegrationTests
 # Suites start in the order of these lists. The longest come first, so that the cores finish together.
 # `make test` runs these on the debug build.
 SUITES        := test-swift-1 test-swift-2 test-samples test-sdk-samples test-flask-samples
-E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
+E2E_SUITES    := test-e2e-1 test-e2e-2
 # `make test-ci` also runs these, on the same build.
-CI_SUITES     := $(E2E_SUITES) test-e2e-extra test-python test-sdk test-differences test-document
+CI_SUITES     := test-e2e-contract $(E2E_SUITES) test-e2e-extra test-python test-sdk test-differences test-document
 # These are slow or need more tools, and their subjects rarely change.
 SLOW_SUITES   := test-swift-release test-sweep test-python-oldest test-page test-schemathesis test-generated \
 	test-e2e-slow test-python-versions test-cron test-receivers test-json-schema test-flask test-disk
@@ -209,10 +209,13 @@ test-samples:
 test-e2e:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' $(E2E_FILES)
 
-# The same tests in parts, without the slow ones. Each has every third file.
+# The same tests in parts, without the slow ones. Those of `contract` wait for real jobs, so two share a core.
+test-e2e-contract:
+	@bash .ci/pytest -n 2 --dist worksteal $(PYTEST_FLAGS) -m 'not extra and not slow' IntegrationTests/e2e/contract
+
 $(E2E_SUITES): test-e2e-%:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra and not slow' \
-		$$(printf '%s\n' $(E2E_FILES) | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
+		$$(printf '%s\n' $(filter-out IntegrationTests/e2e/contract/%,$(E2E_FILES)) | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
 
 test-e2e-extra:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'extra and not slow' IntegrationTests/e2e

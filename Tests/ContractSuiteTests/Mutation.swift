@@ -10,6 +10,7 @@ struct Mutation: Sendable, CustomStringConvertible {
         let operationID: String?
     }
 
+    typealias Exchange = (request: TransportRequest, response: TransportResponse)
     typealias Send = @Sendable (TransportRequest) async throws -> TransportResponse
 
     enum Verdict: Equatable {
@@ -24,6 +25,8 @@ struct Mutation: Sendable, CustomStringConvertible {
     enum Kind: Sendable {
         /// Spoils a response.
         case response(@Sendable (HTTPRequest, inout TransportResponse) -> Void)
+        /// Spoils a successful response in view of the successful exchanges before it.
+        case after(@Sendable (_ earlier: [Exchange], TransportRequest, inout TransportResponse) -> Void)
         /// Spoils a request on its way; false leaves it as it is.
         case request(@Sendable (inout TransportRequest) -> Bool)
         /// Answers a write by itself and never passes it on.

@@ -11,6 +11,7 @@ final class SpoilingTransport: Transport {
     private let document: OpenAPIDocument
     private let mutation: Mutation
     private let memory = Mutex<[String: TransportResponse]>([:])
+    private let exchanges = Mutex<[Mutation.Exchange]>([])
     private let count = Mutex(0)
     /// The number of changes at the end of each check. It is empty until the suite has been set up.
     private let history = Mutex<[(check: String, count: Int)]>([])
@@ -97,6 +98,10 @@ final class SpoilingTransport: Transport {
         switch mutation.kind {
         case .request, .swallow, .relay, .webhook, .webhookStatus: return response
         case .response(let spoil): spoil(call, &changed)
+        case .after(let spoil):
+            guard response.status < 300 else { return response }
+            spoil(exchanges.withLock { $0 }, call.request, &changed)
+            exchanges.withLock { $0.append((call.request, changed)) }
         case .instead(let statuses, let other):
             guard statuses.contains(response.status), let request = other(call.request) else { return response }
             changed = try await inner.exchange(request, timeout: timeout)

@@ -3,7 +3,7 @@ import WireJSON
 
 /// Writes that look right in their response, and faults that lie beside a quirk of the real server.
 enum WriteMutations {
-    static let all: [Mutation] = lostFields + resets + besideQuirks + edges
+    static let all: [Mutation] = lostFields + resets + inconsistent + besideQuirks + edges
 
     private static let lostFields: [Mutation] =
         ["timezone", "timezoneOffset", "executorId", "data", "startDate", "endDate", "retryMax", "status"].map {
@@ -29,6 +29,58 @@ enum WriteMutations {
             Mutation(
                 "an update resets \(field)", sees: "jobs", of: ["updateJob"], .sent { $0[field] = $0[field] ?? value })
         }
+
+    private static let inconsistent: [Mutation] = ["Project", "Credential", "Executor", "Job"].flatMap { kind in
+        let writes = [("POST", kind == "Job" ? "createJobs" : "create\(kind)"), ("PUT", "update\(kind)")]
+        return (writes + [("DELETE", "delete\(kind)")]).map { listLags(kind, behind: $0, $1) }
+            + [
+                authorCleared(kind).that(kind == "Project" ? .isQuirk("projects-lose-authors") : .fails()),
+                otherRow(kind, hasOwnID: false),
+                otherRow(kind, hasOwnID: true).that(
+                    kind == "Executor" ? .isQuirk("executor-update-answers-first") : .fails()),
+            ]
+    }
+
+    private static func listLags(_ kind: String, behind method: String, _ write: String) -> Mutation {
+        let operations = ["list\(kind)s", "create\(kind)", "create\(kind)s", "update\(kind)", "delete\(kind)"]
+        return Mutation(
+            "list\(kind)s lags behind \(write)", sees: "consistency", of: Set(operations),
+            .after { earlier, request, response in
+                let lastWrite = earlier.last { $0.request.method != "GET" }
+                guard request.method == "GET", lastWrite?.request.method == method else { return }
+                response =
+                    earlier.last { $0.request.method == "GET" && $0.request.url == request.url }?.response ?? response
+            })
+    }
+
+    private static func authorCleared(_ kind: String) -> Mutation {
+        Mutation(
+            "update\(kind) clears createdBy", sees: "consistency", of: ["update\(kind)", "get\(kind)"],
+            .after { earlier, request, response in
+                let requests = earlier.map(\.request) + [request]
+                guard requests.contains(where: { $0.method == "PUT" && $0.url == request.url }),
+                    var json = try? JSON.parse(response.body)
+                else { return }
+                json.set("/data/createdBy", "")
+                response.body = json.serialized()
+            })
+    }
+
+    private static func otherRow(_ kind: String, hasOwnID: Bool) -> Mutation {
+        Mutation(
+            "update\(kind) returns the previous row\(hasOwnID ? " under its own ID" : "")", sees: "consistency",
+            of: ["update\(kind)"],
+            .relay { request, send in
+                var response = try await send(request)
+                guard response.status == 200 else { return response }
+                var read = neighbour(of: request, -1)
+                (read.method, read.body) = ("GET", [])
+                var other = try JSON.parse(await send(read).body)
+                if hasOwnID { other.set("/data/id", try JSON.parse(response.body)["data"]?["id"]) }
+                response.body = other.serialized()
+                return response
+            })
+    }
 
     private static let besideQuirks: [Mutation] = [
         Mutation(

@@ -2,7 +2,6 @@
 
 import json
 import re
-from dataclasses import replace
 
 import pytest
 from support.cluster_stand_in import TEST_KEY, OPERATOR, Response, envelope, gateway, mock, older_server, rows, run
@@ -131,29 +130,14 @@ def test_a_finding_names_the_operation_of_its_request(cluster):
     assert "updateProject: PUT /api/v1/projects/" in result.stdout
 
 
-@pytest.mark.parametrize("collection", ["projects", "credentials", "executors", "jobs"])
-@pytest.mark.parametrize("fault", ["POST", "PUT", "DELETE", "clears a field", "another row", "another row, same id"])
-def test_inconsistent_writes_are_found_beside_known_deviations(cluster, collection, fault):
-    """A method as the fault: the list lags behind writes with that method."""
-    lists, writes = {}, []
+@pytest.mark.parametrize("collection, change", [("projects", {"createdBy": ""}), ("executors", {"name": "other"})])
+def test_a_known_deviation_hides_no_wrong_update_of_a_server_without_it(cluster, collection, change):
+    """WriteMutations.swift has the inconsistent writes that resemble no known deviation."""
 
     def respond(request):
         response = request.send(cluster)
-        if not request.path.startswith(f"/{collection}") or response.status >= 300:
-            return response
-        if request.method != "GET":
-            writes.append((request.method, request.path))
-        elif request.path == f"/{collection}":
-            if not writes or writes[-1][0] != fault:
-                lists[request.target] = response
-            return lists.setdefault(request.target, response)
-        if fault == "clears a field" and ("PUT", request.path) in writes and response.status == 200:
-            return envelope(200, {**response.data, "createdBy": ""})
-        if fault.startswith("another row") and request.method == "PUT":
-            own = response.data["id"]
-            other = replace(request, method="GET", target=f"/api/v1/{collection}/{own - 1}").send(cluster).data
-            return envelope(200, {**other, "id": own} if "same id" in fault else other)
-        return response
+        is_hit = (request.method, response.status) == ("PUT", 200) and request.path.startswith(f"/{collection}")
+        return envelope(200, response.data | change) if is_hit else response
 
     result, _ = contract(respond, *TEST_KEY, "--only", "consistency", "--profile", "server", "--report", "json=-")
     assert result.returncode == 1
