@@ -99,20 +99,21 @@ def test_a_hidden_lifespan_needs_the_argument_that_the_report_names(world):
     assert (next_status(world), "has ended" in report(world)) == (500, True)
 
 
-ADVICE = ["lifespan=", "POST http://testserver/deu; if it has that route"]
+ADVICE = ["lifespan=", "if the route is right"]
+TOKEN = "f3a91c7be2d84056a1b9c0de77425e18"
 
 
 @pytest.mark.parametrize("path, handler, advice", [
     ("/due", lambda: {}["data"], []),
     ("/due", asyncio.get_running_loop, []),
     ("/due", lambda: FastAPI().state.pool, ADVICE[:1]),
-    ("/deu", lambda: "", ADVICE[1:]),
+    (f"/{TOKEN}/due", lambda: "", ADVICE[1:]),
 ])
 @pytest.mark.scheduler0_mock(accept_difference="webhook-failed")
 def test_advice_follows_from_the_failure(world, path, handler, advice):
     world.deliver_to(with_route(FastAPI(), handler), path)
     assert next_status(world) >= 400
-    assert [each for each in ADVICE if each in report(world)] == advice
+    assert [each for each in [*ADVICE, TOKEN] if each in report(world)] == advice
 
 
 def test_a_coroutine_runs_on_the_loop_of_litestars_client(world):

@@ -46,10 +46,9 @@ def advice_for(target: Target, handling: Handling) -> Iterator[str]:
             "and Flask's async views do, use `await asyncio.to_thread(scheduler0_mock.advance, ...)`"
         )
     if not target.is_function and handling.response and handling.response.status in (400, 404, 421):
-        webhook = handling.webhook
         yield (
-            f"the application got {webhook.method} {webhook.scheme}://{webhook.host}{webhook.path}; if it has that "
-            "route, but under another host or a path prefix, pass host= or root_path= to deliver_to()"
+            f"the application was called as {handling.webhook.scheme}://{handling.webhook.host}; if the route is "
+            "right, but needs another host or a path prefix, pass host= or root_path= to deliver_to()"
         )
 
 
