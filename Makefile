@@ -213,6 +213,7 @@ test-e2e:
 test-e2e-contract:
 	@bash .ci/pytest -n 2 --dist worksteal $(PYTEST_FLAGS) -m 'not extra and not slow' IntegrationTests/e2e/contract
 
+# The other files are dealt to these parts in turn.
 $(E2E_SUITES): test-e2e-%:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra and not slow' \
 		$$(printf '%s\n' $(filter-out IntegrationTests/e2e/contract/%,$(E2E_FILES)) | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')

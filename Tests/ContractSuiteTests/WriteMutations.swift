@@ -31,8 +31,7 @@ enum WriteMutations {
         }
 
     private static let inconsistent: [Mutation] = ["Project", "Credential", "Executor", "Job"].flatMap { kind in
-        let writes = [("POST", kind == "Job" ? "createJobs" : "create\(kind)"), ("PUT", "update\(kind)")]
-        return (writes + [("DELETE", "delete\(kind)")]).map { listLags(kind, behind: $0, $1) }
+        laggingLists(kind)
             + [
                 authorCleared(kind).that(kind == "Project" ? .isQuirk("projects-lose-authors") : .fails()),
                 otherRow(kind, hasOwnID: false),
@@ -41,16 +40,20 @@ enum WriteMutations {
             ]
     }
 
-    private static func listLags(_ kind: String, behind method: String, _ write: String) -> Mutation {
-        let operations = ["list\(kind)s", "create\(kind)", "create\(kind)s", "update\(kind)", "delete\(kind)"]
-        return Mutation(
-            "list\(kind)s lags behind \(write)", sees: "consistency", of: Set(operations),
-            .after { earlier, request, response in
-                let lastWrite = earlier.last { $0.request.method != "GET" }
-                guard request.method == "GET", lastWrite?.request.method == method else { return }
-                response =
-                    earlier.last { $0.request.method == "GET" && $0.request.url == request.url }?.response ?? response
-            })
+    private static func laggingLists(_ kind: String) -> [Mutation] {
+        let create = kind == "Job" ? "createJobs" : "create\(kind)"
+        let writes = [("POST", create), ("PUT", "update\(kind)"), ("DELETE", "delete\(kind)")]
+        let operations = Set(writes.map(\.1) + ["list\(kind)s"])
+        return writes.map { method, write in
+            Mutation(
+                "list\(kind)s lags behind \(write)", sees: "consistency", of: operations,
+                .after { earlier, request, response in
+                    let lastWrite = earlier.last { $0.request.method != "GET" }
+                    guard request.method == "GET", lastWrite?.request.method == method else { return }
+                    let lastRead = earlier.last { $0.request.method == "GET" && $0.request.url == request.url }
+                    response = lastRead?.response ?? response
+                })
+        }
     }
 
     private static func authorCleared(_ kind: String) -> Mutation {
