@@ -24,17 +24,14 @@ struct MutationTests {
         let all = (chosen ?? Sample.rows(Mutations.all, oneIn: 20, seed: seed)).flatMap { mutation in
             SuiteOptions.Profile.allCases.map { (mutation, $0) }
         }
-        let waiting = all.filter { ["runs", "webhooks"].contains($0.0.scenario) }
+        // Rows that wait for jobs share four lanes, and the others have a fifth. More rows at once would starve their
+        // servers on a slow machine, and a late server skips the very runs that a mutation has added.
+        let lanes = Dictionary(grouping: all.indices) { index in
+            ["runs", "webhooks"].contains(all[index].0.scenario) ? index % 4 : 4
+        }
         try await withThrowingDiscardingTaskGroup { group in
-            // These mostly wait for jobs, so they overlap with each other and with the rest.
-            for (index, (mutation, profile)) in waiting.reversed().enumerated() {
-                group.addTask {
-                    try await Task.sleep(for: .milliseconds(500) * index)
-                    try await Self.check(mutation, profile)
-                }
-            }
-            for (mutation, profile) in all where !["runs", "webhooks"].contains(mutation.scenario) {
-                try await Self.check(mutation, profile)
+            for lane in lanes.values {
+                group.addTask { for index in lane { try await Self.check(all[index].0, all[index].1) } }
             }
         }
     }

@@ -10,7 +10,9 @@ final class SpoilingTransport: Transport {
     private let inner: any Transport = HTTPTransport.shared
     private let document: OpenAPIDocument
     private let mutation: Mutation
+    /// The server's own last response to each GET.
     private let memory = Mutex<[String: TransportResponse]>([:])
+    /// What the suite has received under a mutation of the kind `after`.
     private let exchanges = Mutex<[Mutation.Exchange]>([])
     private let count = Mutex(0)
     /// The number of changes at the end of each check. It is empty until the suite has been set up.
