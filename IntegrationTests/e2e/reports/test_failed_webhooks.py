@@ -73,7 +73,7 @@ def judge(server, request):
 @pytest.mark.parametrize("responses, steps, faults, words", [
     ([500], "job day", "", "job 1, POST /due, got 500: Forbidden CSRF cookie not set."),
     ([403], "job day", "", "exempt the route from logins and CSRF checks"),
-    ([404], "job day", "", "URL matches a route"),
+    ([404], "job day", "", "path matches a route of the application. If the handler itself responds with 404"),
     ([200, 200, 422], "job week", "", "got 422"),
     ([503], "retries day", "", "got 503"),
     ([503], "retries first-call", "", "got 503"),

@@ -54,7 +54,9 @@ final class WebhookFailures: Sendable {
         case _ where completed.delivered.contact == .failed: "Start the application first, and check its address."
         case _ where completed.delivery.isRepeat: "Let the handler recognise a repeat, and respond to it with a 2xx."
         case .answered where !completed.delivered.redirects.isEmpty: "Give the executor the handler's final URL."
-        case .answered(404): "Check that the executor's URL matches a route of the application."
+        case .answered(404):
+            "Check that the webhook's path matches a route of the application. If the handler itself responds with "
+                + "404, as for a deleted row, respond with a 2xx, or production counts the run as failed."
         case .answered(405): "Check that the executor's method matches a route of the application."
         case .answered(401), .answered(403):
             "Give the executor the secret that the handler expects, and exempt the route from logins and CSRF checks."

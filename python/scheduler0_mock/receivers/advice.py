@@ -32,8 +32,8 @@ def advice_for(target: Target, handling: Handling) -> Iterator[str]:
         yield f"the signature of the target is ambiguous; {_other_interfaces(target)}"
     if handling.lacks_lifespan and raised(AttributeError):
         yield (
-            "no running lifespan was found for the application; if it needs one, use "
-            "`with TestClient(app) as client` and pass lifespan=client to deliver_to()"
+            "no running lifespan was found for the application; if it needs one, start it with "
+            "`with TestClient(app) as client`; if it has been started, pass lifespan=client to deliver_to()"
         )
     if handling.is_outside_wait and any(_OF_THREADS.search(str(error)) for error in handling.errors):
         yield (
