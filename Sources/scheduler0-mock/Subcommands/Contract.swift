@@ -90,7 +90,7 @@ struct Contract: ParsableCommand {
     @Option(
         help: """
             Validate against the API documentation (documented), or also accept and list the real server's known \
-            deviations (server). (default: documented)
+            deviations (server). (default: documented, or for this mock the quirks that it has on)
             """)
     var profile: SuiteOptions.Profile?
 
