@@ -19,6 +19,7 @@ from starlette.background import BackgroundTask
 from webhooks import daily, next_status, report
 from werkzeug.exceptions import Forbidden, HTTPException
 
+from scheduler0_mock.receivers.event_loops import close_idle
 from scheduler0_mock.receivers.handling import HANDLING
 
 
@@ -206,6 +207,35 @@ def test_background_work_that_outlasts_the_timeout_is_no_failure(scheduler0_mock
     scheduler0_mock.deliver_to(after(work), "/due")
     daily(scheduler0_mock)
     assert (next_status(scheduler0_mock), finished.wait(30)) == (202, True)
+
+
+def test_a_loop_calls_its_last_callbacks_before_it_closes():
+    """AnyIO ends its worker threads in such a callback, and Python cannot exit while they live."""
+    loop, called = asyncio.new_event_loop(), []
+    loop.call_soon(called.append, "done")
+    close_idle(loop)
+    close_idle(loop)
+    assert (called, loop.is_closed()) == (["done"], True)
+
+
+@pytest.mark.parametrize("is_in_a_loop", [False, True])
+def test_a_handlers_tasks_end_with_its_delivery(scheduler0_mock, is_in_a_loop):
+    tasks = []
+
+    async def due(_):
+        tasks.append(asyncio.create_task(asyncio.sleep(3600)))
+
+    async def end():
+        scheduler0_mock.deliver_to(None)
+
+    scheduler0_mock.deliver_to(due)
+    daily(scheduler0_mock)
+    assert next_status(scheduler0_mock) == 200
+    if is_in_a_loop:
+        asyncio.run(end())
+    else:
+        scheduler0_mock.deliver_to(None)
+    assert (tasks[0].cancelled(), tasks[0].get_loop().is_closed()) == (True, True)
 
 
 @pytest.mark.scheduler0_mock(accept_difference="webhook-failed")

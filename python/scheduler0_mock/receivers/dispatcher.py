@@ -51,7 +51,11 @@ class Dispatcher:
         with self._lock:
             self._is_closed = True
         if self._foreground and not self._foreground.is_running() and not self._target.lifespan:
-            close_idle(self._foreground)
+            close = partial(close_idle, self._foreground)
+            if current_loop():
+                on_new_thread(close).result()
+            else:
+                close()
         if self._background:
             self._background.close()
         self._connections.close()

@@ -91,7 +91,10 @@ class BackgroundLoop:
 
 
 def close_idle(loop: Loop) -> None:
-    """Cancels the tasks that are left on a loop that is not running, and closes it."""
+    """Cancels the tasks that are left on a loop that is not running, and closes it. The caller must run no loop.
+
+    The loop runs once more even without tasks, because AnyIO ends its threads in the callbacks of a finished one.
+    """
 
     async def cancel() -> None:
         tasks = asyncio.all_tasks() - {asyncio.current_task()}
@@ -99,6 +102,6 @@ def close_idle(loop: Loop) -> None:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
 
-    if asyncio.all_tasks(loop) and not current_loop():
+    if not loop.is_closed():
         loop.run_until_complete(cancel())
     loop.close()
